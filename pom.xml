@@ -42,6 +42,8 @@
     <module>quorum-actors</module>
     <module>cpg-actors</module>
     <module>integrations/service-actors</module>
+    <module>api</module>
+    <module>client</module>
     <module>node</module>
     <module>services/replication</module>
     <module>services/maps</module>
@@ -50,7 +52,6 @@
     <module>services/messaging</module>
     <module>services/roles</module>
     <module>services/keeper</module>
-    <module>client</module>
     <module>services/gateway</module>
     <module>bootstrap</module>
     <module>integrations/pekko-coordination</module>
@@ -155,6 +156,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-service-actors</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId><version>${project.version}</version></dependency>

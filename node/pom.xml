@@ -17,6 +17,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-api</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>

@@ -20,6 +20,7 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-corosync-ipc</artifactId><version>${project.version}</version></dependency>

@@ -11,6 +11,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.net.DatagramSocket;
 import java.net.SocketException;
@@ -121,7 +122,8 @@ class ReloadedClusterTest {
 
         for (int node = 1; node <= 3; node++) {
             final Totemic member = totemic(node);
-            awaitUntil(() -> get(member.services().settings()).membership().tokenNs() == 2_650_000_000L);
+            awaitUntil(
+                    () -> get(NodeServices.of(member).settings()).membership().tokenNs() == 2_650_000_000L);
         }
 
         assertThat(refusals(cluster(2, 2000)))

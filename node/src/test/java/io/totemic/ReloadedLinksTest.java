@@ -13,6 +13,7 @@ import io.totemic.journal.HostConditions;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.link.LinkStatus;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.net.DatagramSocket;
@@ -66,7 +67,8 @@ class ReloadedLinksTest {
 
     private void awaitLinks(final Integer... numbers) throws InterruptedException {
         for (final ActorSystem<Void> system : systems) {
-            final HostConditions host = Totemic.get(system).services().journal().host();
+            final HostConditions host =
+                    NodeServices.of(Totemic.get(system)).journal().host();
             awaitUntil(() -> host.links().links().stream()
                     .filter(LinkStatus::isConnected)
                     .map(LinkStatus::link)
@@ -107,7 +109,7 @@ class ReloadedLinksTest {
         awaitLinks(1, 7);
 
         assertThat(get(first.view()).membership().operationalEntered()).isEqualTo(rings);
-        assertThat(first.services().journal().page().after(0))
+        assertThat(NodeServices.of(first).journal().page().after(0))
                 .extracting(JournalPage.Entry::event)
                 .contains(new NodeEvent.LinkChanged(1, NodeId.of(2), true));
     }

@@ -13,7 +13,7 @@ import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.QueueSettings;
@@ -21,6 +21,7 @@ import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
+import io.totemic.spi.NodeServices;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
 import java.util.Collection;
@@ -195,7 +196,8 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
     @Override
     public boolean isReady() {
-        return !totemic.services().users().isLeaving() && totemic.replicas().areServing();
+        return !NodeServices.of(totemic).users().isLeaving()
+                && totemic.replicas().areServing();
     }
 
     /** The whole API. */

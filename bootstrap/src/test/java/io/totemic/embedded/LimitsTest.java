@@ -16,6 +16,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.map.MapSettings;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.spi.NodeServices;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class LimitsTest {
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).contains("Nearly full: the map payments uses", "of 100 KiB"),
                         line -> assertThat(line).contains("A call to the map payments was refused"));
-        assertThat(NODE.totemic().services().budget().states())
+        assertThat(NodeServices.of(NODE.totemic()).budget().states())
                 .filteredOn(state -> state.group().equals("totemic.map/payments"))
                 .singleElement()
                 .matches(state -> state.isNearlyFull()

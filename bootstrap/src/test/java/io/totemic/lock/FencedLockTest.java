@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.engine.Doubts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -54,19 +54,10 @@ final class FencedLockTest {
     void shouldWaitForTheEndOfADoubtOnlyWithUntimedReentry() throws InterruptedException {
         final FencedLock lock = node.lock("in doubt");
         lock.lock();
-        final Caller caller = (Caller) lock.entered().held();
-        final Caller.Tenure confirmed = caller.tenure();
-        // As while the ring changes: the lock is granted, but not confirmed.
-        caller.confirm(new Caller.Tenure(
-                confirmed.lease(),
-                confirmed.ring(),
-                new AtomicBoolean(false),
-                confirmed.absences(),
-                confirmed.absence(),
-                true));
+        final Runnable confirm = Doubts.castOn(lock.entered().held());
 
         assertThat(lock.tryLock()).isFalse();
-        CompletableFuture.delayedExecutor(1_300, TimeUnit.MILLISECONDS).execute(() -> caller.confirm(confirmed));
+        CompletableFuture.delayedExecutor(1_300, TimeUnit.MILLISECONDS).execute(confirm);
         assertThat(lock.withUntimedReentry().tryLock(1, TimeUnit.MILLISECONDS)).isTrue();
 
         assertThat(lock.getHoldCount()).isEqualTo(2);

@@ -8,12 +8,11 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Transport;
-import io.totemic.map.MapStore;
 import io.totemic.map.Reason;
 import io.totemic.queue.Delivery;
-import io.totemic.queue.core.Ending;
-import io.totemic.queue.core.JobClaim;
-import io.totemic.queue.core.RetryPolicy;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +136,7 @@ final class ClientConsumer {
 
         /** The slots bound these calls. If one fails, the node and the client may disagree, so the enrolment ends. */
         private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
-            final var terms = new MapStore.Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
+            final var terms = new Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
             final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
                     .thenAcceptAsync(
                             result -> {

@@ -4,13 +4,12 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.Deadline;
+import io.totemic.async.Deadline;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
-import io.totemic.map.MapStore;
 import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.HashSet;
@@ -140,7 +139,7 @@ final class ClientLocks extends ThreadLocks {
     }
 
     private void call(final Lane lane, final Lane.Draft draft, final Consumer<Lane.Result> onResult) {
-        final var terms = new MapStore.Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
+        final var terms = new Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
         final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
                 .thenAccept(result -> loop.run(() -> onResult.accept(result)));
     }

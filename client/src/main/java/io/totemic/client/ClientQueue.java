@@ -10,8 +10,8 @@ import io.totemic.client.wire.Limits;
 import io.totemic.map.Subscription;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueStore;
-import io.totemic.queue.core.NewJob;
-import io.totemic.queue.core.RetryPolicy;
+import io.totemic.queue.data.NewJob;
+import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.Optional;
@@ -140,10 +140,7 @@ final class ClientQueue implements QueueStore {
 
     @Override
     public CompletionStage<?> destroy() {
-        return calls.callBack(lane, Lane.Kind.WRITE, 0, (session, ms) -> new Call.DestroyQueue(name, ms), done -> {
-            close();
-            return null;
-        });
+        return calls.destroy(lane, (session, ms) -> new Call.DestroyQueue(name, ms));
     }
 
     @Override

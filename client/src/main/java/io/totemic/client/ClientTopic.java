@@ -6,16 +6,15 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
-import io.totemic.topic.core.Page;
-import io.totemic.topic.core.StoredEvent;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.StoredEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -133,10 +132,7 @@ final class ClientTopic implements TopicStore {
 
     @Override
     public CompletionStage<Void> destroy() {
-        return calls.callBack(ordered, Lane.Kind.WRITE, 0, (session, ms) -> new Call.DestroyTopic(name, ms), done -> {
-            close();
-            return null;
-        });
+        return calls.destroy(ordered, (session, ms) -> new Call.DestroyTopic(name, ms));
     }
 
     @Override
@@ -165,7 +161,7 @@ final class ClientTopic implements TopicStore {
 
     private void send(final Lane lane, final Query query, final CompletableFuture<Page> page) {
         // Each subscriber has one read at most, so these need no other bound.
-        final var terms = new MapStore.Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
+        final var terms = new Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
         final Place after = query.from instanceof From.After given ? given.place() : null;
         final boolean isFromNow = query.from instanceof From.Now;
         final Lane.Draft draft = (session, ms) ->

@@ -8,9 +8,8 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.MapStore;
 import io.totemic.map.Subscription;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -78,7 +77,7 @@ final class ClientWatches {
     }
 
     private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
-        final var terms = new MapStore.Terms(loop.nowNs() + Limits.WAIT_MAX.toNanos(), false);
+        final var terms = new Terms(loop.nowNs() + Limits.WAIT_MAX.toNanos(), false);
         final var unused =
                 lane.add(Lane.Kind.REPEATABLE, 0, terms, draft).thenAccept(result -> onAnswer.accept(result.answer()));
     }

@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.RealTimeTransport;

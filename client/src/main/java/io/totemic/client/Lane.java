@@ -4,14 +4,13 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.LockScope;
+import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Transport.Answered;
 import io.totemic.client.wire.Transport.Failed;
 import io.totemic.client.wire.Transport.Response;
-import io.totemic.map.MapStore;
 import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ final class Lane {
         private final CompletableFuture<Result> result = new CompletableFuture<>();
         private final Kind kind;
         private final long bytes;
-        private final MapStore.Terms terms;
+        private final Terms terms;
         private final Draft draft;
         private final LockScope scope;
         private Runnable cancelTimer;
@@ -61,11 +60,7 @@ final class Lane {
         private Answer.NotDone obstacle;
 
         private Pending(
-                final Kind kind,
-                final long bytes,
-                final MapStore.Terms terms,
-                final Draft draft,
-                final LockScope scope) {
+                final Kind kind, final long bytes, final Terms terms, final Draft draft, final LockScope scope) {
             this.scope = scope;
             this.kind = kind;
             this.bytes = bytes;
@@ -87,7 +82,7 @@ final class Lane {
     }
 
     /** Safe from any thread. The future completes on the loop, and fails only if the caller cancels it. */
-    CompletableFuture<Result> add(final Kind kind, final long bytes, final MapStore.Terms terms, final Draft draft) {
+    CompletableFuture<Result> add(final Kind kind, final long bytes, final Terms terms, final Draft draft) {
         final Pending call =
                 new Pending(kind, bytes, terms, draft, kind == Kind.WRITE ? terms.scope() : LockScope.NONE);
         loop.run(() -> admit(call));

@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.LockScope;
+import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable.Mode;

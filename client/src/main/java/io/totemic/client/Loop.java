@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.HeldLocks;
+import io.totemic.async.HeldLocks;
 import io.totemic.client.wire.Transport;
 import io.totemic.log.NodeLoggers;
 import java.time.Duration;

@@ -4,13 +4,12 @@
  */
 package io.totemic.client;
 
-import io.totemic.calls.Reply;
+import io.totemic.async.Reply;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.StateName;
-import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +84,7 @@ final class StateCalls {
             final Lane lane,
             final Lane.Kind kind,
             final long bytes,
-            final MapStore.Terms terms,
+            final Terms terms,
             final Lane.Draft draft,
             final Function<Answer, T> read) {
         final CompletableFuture<Lane.Result> sent = lane.add(kind, bytes, terms, draft);
@@ -111,20 +110,40 @@ final class StateCalls {
             final long bytes,
             final Lane.Draft draft,
             final Function<Answer, T> read) {
-        final var terms = new MapStore.Terms(loop.nowNs() + timeout.toNanos(), false, loop.heldLocks.scope());
-        final CompletableFuture<T> sent = call(lane, kind, bytes, terms, draft, read);
+        return callBack(call(lane, kind, bytes, terms(), draft, read), result -> result);
+    }
+
+    /** Decodes the answer where callbacks run. */
+    <A, T> CompletionStage<T> callBack(final CompletableFuture<A> sent, final Function<A, T> decode) {
         final Reply<T> reply = new Reply<>();
         reply.onAbandoned(() -> sent.cancel(false));
         final var unused = sent.whenCompleteAsync(
                 (value, failure) -> {
-                    if (failure == null) {
-                        reply.deliver(value);
-                    } else {
-                        reply.fail(failure);
+                    try {
+                        reply.deliver(decode.apply(sent.join()));
+                    } catch (final Throwable thrown) {
+                        reply.fail(thrown);
                     }
                 },
                 loop.transport.callbacks());
         return reply;
+    }
+
+    CompletionStage<Void> destroy(final Lane lane, final Lane.Draft draft) {
+        return callBack(lane, Lane.Kind.WRITE, 0, draft, done -> {
+            close();
+            return null;
+        });
+    }
+
+    /** The terms of a call that the application makes now. */
+    Terms terms() {
+        return terms(timeout, false);
+    }
+
+    Terms terms(final Duration limit, final boolean isBlocking) {
+        final Duration shorter = limit.compareTo(timeout) < 0 ? limit : timeout;
+        return new Terms(loop.nowNs() + shorter.toNanos(), isBlocking, loop.heldLocks.scope());
     }
 
     Subscription watch(final ClientWatches.Request request, final Consumer<Optional<List<Bytes>>> onChanged) {

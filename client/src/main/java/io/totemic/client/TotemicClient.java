@@ -7,8 +7,8 @@ package io.totemic.client;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.Deadline;
-import io.totemic.calls.Grant;
+import io.totemic.async.Deadline;
+import io.totemic.async.Grant;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.StateName;
@@ -19,8 +19,8 @@ import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
-import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
+import io.totemic.map.TypedMap;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.queue.TypedQueue;
 import io.totemic.queue.WorkQueue;
@@ -195,8 +195,8 @@ public final class TotemicClient implements Coordinator {
         return open(
                 StateName.Kind.MAP.named(name),
                 List.of(keys.type(), values.type()),
-                calls -> new RemoteMap<>(
-                        new ClientMap(calls), PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values), timeout));
+                calls -> new TypedMap<>(
+                        new ClientMap<>(calls, PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values))));
     }
 
     /** A map with codecs of your own, which all its users must share. */
@@ -204,7 +204,7 @@ public final class TotemicClient implements Coordinator {
         return open(
                 StateName.Kind.MAP.named(name),
                 List.of(keys, values),
-                calls -> new RemoteMap<>(new ClientMap(calls), keys, values, timeout));
+                calls -> new TypedMap<>(new ClientMap<>(calls, keys, values)));
     }
 
     @Override

@@ -17,9 +17,9 @@ import io.totemic.lock.LockLostException;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.map.Entry;
 import io.totemic.map.NotDoneException;
-import io.totemic.map.RemoteMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.map.TypedMap;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.TypedQueue;
 import io.totemic.queue.WorkQueue;
@@ -195,7 +195,7 @@ final class WithoutPekkoTest {
     void shouldLetFrameworksInspectItsObjects() {
         for (final Class<?> type : List.of(
                 TotemicClient.class,
-                RemoteMap.class,
+                TypedMap.class,
                 TypedTopic.class,
                 TypedQueue.class,
                 FencedLock.class,

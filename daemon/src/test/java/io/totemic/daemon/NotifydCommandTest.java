@@ -11,6 +11,7 @@ import io.totemic.daemon.node.RunningNode;
 import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.journal.NodeEvent;
 import io.totemic.management.ManagementSettings;
+import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -50,8 +51,8 @@ final class NotifydCommandTest {
                 () -> run("-fo", "--node", node.httpUrl().substring("http://".length())));
         awaitLine("127.0.0.1[1] is now quorate");
 
-        node.totemic().services().journal().add(new NodeEvent.ClientChanged(true, "0x1", 4711, "crm_mon"));
-        node.totemic().services().journal().add(new NodeEvent.ClientChanged(false, "0x1", 4711, "crm_mon"));
+        NodeServices.of(node.totemic()).journal().add(new NodeEvent.ClientChanged(true, "0x1", 4711, "crm_mon"));
+        NodeServices.of(node.totemic()).journal().add(new NodeEvent.ClientChanged(false, "0x1", 4711, "crm_mon"));
         awaitLine("127.0.0.1[1] 0x1.4711.crm_mon is now connected to corosync");
         awaitLine("127.0.0.1[1] 0x1.4711.crm_mon is now disconnected from corosync");
 

@@ -5,8 +5,8 @@
 package io.totemic.management;
 
 import io.totemic.log.NodeLoggers;
-import io.totemic.replicated.BackupWriter;
-import io.totemic.replicated.Backups;
+import io.totemic.replicated.engine.BackupWriter;
+import io.totemic.replicated.engine.Backups;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -4,12 +4,13 @@
  */
 package io.totemic.management;
 
-import io.totemic.calls.OpenStates;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.status.StateKind;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
-import io.totemic.queue.ProxyQueue;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.engine.ProxyQueue;
+import io.totemic.spi.OpenStates;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -44,9 +45,9 @@ final class JobChanges {
     /** Answers 504 if the change may have been made. After any other error it has not. */
     static CompletionStage<HttpResponse> make(
             final OpenStates open, final Change change, final String name, final String id, final String sender) {
-        final Optional<ProxyQueue> queue = Stream.of(ProxyQueue.groupOf(name), name)
+        final Optional<ProxyQueue> queue = Stream.of(QueueStore.KIND.groupOf(name), name)
                 .filter(group -> StateKind.of(group) == StateKind.QUEUE)
-                .flatMap(group -> open.find(group, ProxyQueue.class, ProxyQueue::isClosed).stream())
+                .flatMap(group -> open.find(group, ProxyQueue.class).stream())
                 .findFirst();
         if (queue.isEmpty()) {
             return refuse(StatusCodes.NOT_FOUND, "no queue " + name + " is open on this node");

@@ -18,6 +18,7 @@ import io.totemic.gateway.Gateway;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
+import io.totemic.spi.NodeServices;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -147,7 +148,7 @@ public final class ManagementServer {
         final ManagementServer server = new ManagementServer(
                 node.system(),
                 node,
-                node.services().startedWith().toCompletableFuture().join(),
+                NodeServices.of(node).startedWith().toCompletableFuture().join(),
                 KeyMap.NONE,
                 settings);
         try {

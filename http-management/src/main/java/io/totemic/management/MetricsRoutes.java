@@ -59,8 +59,8 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 node.journal().host(),
                 snapshot.sickNodes(node.replicas()),
                 node.replicas().budget(),
-                node.replicas().resources().budget().states(),
-                countsOf(node.replicas().resources())));
+                NodeResources.of(node.replicas()).budget().states(),
+                countsOf(NodeResources.of(node.replicas()))));
     }
 
     private static Map<String, Map<String, Long>> countsOf(final NodeResources resources) {

@@ -19,6 +19,8 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -58,7 +60,9 @@ public final class NodeMeters implements MeterBinder {
                                     before,
                                     failure == null ? MetricsRoutes.metrics(node, cluster(), snapshot) : List.of());
                             if (!registry.isClosed()
-                                    && !node.replicas().resources().users().hasEnded()) {
+                                    && !NodeResources.of(node.replicas())
+                                            .users()
+                                            .hasEnded()) {
                                 totemic.system()
                                         .scheduler()
                                         .scheduleOnce(
@@ -75,7 +79,7 @@ public final class NodeMeters implements MeterBinder {
     /** Known as soon as the node answers, unless it is simulated. */
     private String cluster() {
         final CompletableFuture<ClusterConfig> config =
-                totemic.services().startedWith().toCompletableFuture();
+                NodeServices.of(totemic).startedWith().toCompletableFuture();
         return config.isDone() ? config.join().totem().clusterName() : "";
     }
 

@@ -14,6 +14,7 @@ import io.totemic.journal.NodeJournal;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.settings.RingTimers;
+import io.totemic.spi.NodeServices;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -50,7 +51,7 @@ record NodeParts(
                 node::view,
                 node::groups,
                 node::groupCounters,
-                () -> node.services()
+                () -> NodeServices.of(node)
                         .settings()
                         .thenApply(RingTimers::of)
                         .thenApply(Optional::of)
@@ -58,7 +59,7 @@ record NodeParts(
                 node.quorum(),
                 node.keys(),
                 node.replicas(),
-                node.services().journal());
+                NodeServices.of(node).journal());
     }
 
     /** Everything at once. The requests are sent together, so that the node answers them in one turn. */

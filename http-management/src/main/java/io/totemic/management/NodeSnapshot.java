@@ -10,6 +10,7 @@ import io.totemic.cpg.core.CpgCounters;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.NodeResources;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ record NodeSnapshot(
         return Stream.of(
                         view.membership().sickNodes(),
                         view.quorum().sickNodes(),
-                        replicas.resources().registry().sickNodes())
+                        NodeResources.of(replicas).registry().sickNodes())
                 .flatMap(List::stream)
                 .distinct()
                 .toList();

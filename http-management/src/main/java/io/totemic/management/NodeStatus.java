@@ -8,6 +8,7 @@ import io.totemic.management.status.StatusPicture;
 import io.totemic.management.status.StatusSources;
 import io.totemic.management.status.StatusView;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.spi.NodeResources;
 import java.time.ZoneId;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +49,7 @@ final class NodeStatus {
                                 node.journal().host().links().failed(),
                                 snapshot.sickNodes(node.replicas()),
                                 node.replicas().budget(),
-                                node.replicas().resources().budget().states(),
+                                NodeResources.of(node.replicas()).budget().states(),
                                 node.journal().host().clients().usage(),
                                 node.journal().host().nextStart()),
                         System.currentTimeMillis(),

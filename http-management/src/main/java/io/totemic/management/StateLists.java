@@ -6,14 +6,15 @@ package io.totemic.management;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.Replicas;
-import io.totemic.budget.StateUse;
-import io.totemic.calls.OpenStates;
 import io.totemic.inspection.Content;
 import io.totemic.management.Paging.PageView;
 import io.totemic.management.status.StateCounts;
 import io.totemic.management.status.StateKind;
+import io.totemic.memory.StateUse;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry.Inspection;
 import java.util.List;
 import java.util.Map;
@@ -119,10 +120,10 @@ final class StateLists {
     private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
-        all = replicas.resources().registry().inspect();
-        open = replicas.resources().openStates();
-        isKeeper = replicas.resources().registry().keeping().isKeeper();
-        uses = replicas.resources().budget().states().stream()
+        all = NodeResources.of(replicas).registry().inspect();
+        open = NodeResources.of(replicas).openStates();
+        isKeeper = NodeResources.of(replicas).registry().keeping().isKeeper();
+        uses = NodeResources.of(replicas).budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
 

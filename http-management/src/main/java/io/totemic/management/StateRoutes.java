@@ -5,10 +5,11 @@
 package io.totemic.management;
 
 import io.totemic.Replicas;
-import io.totemic.calls.OpenStates;
 import io.totemic.log.NodeLoggers;
-import io.totemic.replicated.BackupWriter;
-import io.totemic.replicated.Backups;
+import io.totemic.replicated.engine.BackupWriter;
+import io.totemic.replicated.engine.Backups;
+import io.totemic.spi.NodeResources;
+import io.totemic.spi.OpenStates;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -97,7 +98,7 @@ final class StateRoutes extends AllDirectives {
     }
 
     private Route changeJob(final JobChanges.Change change, final String sender) {
-        final OpenStates open = replicas.resources().openStates();
+        final OpenStates open = NodeResources.of(replicas).openStates();
         return required(
                 "queue",
                 queue -> required("id", id -> completeWithFuture(JobChanges.make(open, change, queue, id, sender))));
@@ -166,7 +167,7 @@ final class StateRoutes extends AllDirectives {
             return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "another backup is being taken");
         }
         try {
-            final BackupWriter backup = Backups.take(replicas.resources(), BACKUP_TIMEOUT, mayBePartial);
+            final BackupWriter backup = Backups.take(NodeResources.of(replicas), BACKUP_TIMEOUT, mayBePartial);
             if (backup.stateCount() == 0) {
                 return JsonAnswers.error(StatusCodes.NOT_FOUND, "no durable state is open on this node");
             }
@@ -204,7 +205,7 @@ final class StateRoutes extends AllDirectives {
                         : JsonAnswers.error(
                                 StatusCodes.CONFLICT,
                                 group + " is not waiting for recovery: "
-                                        + replicas.resources()
+                                        + NodeResources.of(replicas)
                                                 .registry()
                                                 .reasonOf(group)
                                                 .orElse("it serves"))));

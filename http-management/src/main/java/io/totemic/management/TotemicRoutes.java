@@ -7,6 +7,7 @@ package io.totemic.management;
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.access.AccessSettings;
+import io.totemic.spi.NodeServices;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -39,7 +40,7 @@ public final class TotemicRoutes implements ManagementRouteProvider {
     @Override
     public Route routes(final ManagementRouteProviderSettings settings) {
         final Totemic totemic = Totemic.get(system);
-        totemic.services().startedWith().thenAccept(cluster -> begin(totemic, cluster));
+        NodeServices.of(totemic).startedWith().thenAccept(cluster -> begin(totemic, cluster));
         final String prefix = system.settings().config().getString("totemic.management.path-prefix");
         final Route all = Directives.extractUnmatchedPath(this::find);
         return prefix.isEmpty() ? all : Directives.pathPrefix(PathMatchers.separateOnSlashes(prefix), () -> all);

@@ -13,6 +13,7 @@ import io.totemic.client.Losses;
 import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.engine.NodeLosses;
 import io.totemic.management.ClientSite;
 import io.totemic.replicated.Place;
 import java.nio.file.Path;
@@ -190,8 +191,8 @@ final class LockContractTest {
     /** A single node loses no lock by itself. {@code ClusterLockTest} has real losses. */
     private static void lose(final Coordinator subject, final String key) {
         final LockGrant grant = subject.lock(key).entered().held();
-        if (grant instanceof Caller caller) {
-            caller.revoke();
+        if (subject instanceof EmbeddedNode) {
+            NodeLosses.revoke(grant);
         } else {
             Losses.revoke(grant);
         }

@@ -25,6 +25,7 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.totem.TrackerStatus;
 import java.io.IOException;
@@ -199,7 +200,7 @@ final class ManagementServerTest {
     void shouldBeReadyOnlyWhileItsReplicasServe() throws Exception {
         answer(cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1)), QUORATE));
         try (ReplicaRegistry.Registration orders =
-                replicas.resources().registry().register("orders", system.ignoreRef())) {
+                NodeResources.of(replicas).registry().register("orders", system.ignoreRef())) {
             orders.status(false, "its state is on the way");
             final HttpResponse<String> waiting = get("/ready");
             assertThat(waiting.statusCode()).isEqualTo(503);

@@ -12,7 +12,7 @@ import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.ClientSite;
 import io.totemic.replicated.Place;
-import io.totemic.topic.core.Page;
+import io.totemic.topic.data.Page;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.DaemonThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,7 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.HandlerThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.pekko.actor.typed.ActorSystem;

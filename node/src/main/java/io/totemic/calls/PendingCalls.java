@@ -5,7 +5,9 @@
 package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.budget.CallPool;
+import io.totemic.async.Deadline;
+import io.totemic.async.Reply;
+import io.totemic.memory.CallPool;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

@@ -6,8 +6,8 @@ package io.totemic.node;
 
 import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
-import io.totemic.budget.StateBudget;
 import io.totemic.log.NodeLoggers;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;

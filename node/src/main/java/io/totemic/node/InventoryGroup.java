@@ -11,6 +11,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.InventoryMessage;
 import io.totemic.storage.RecordFiles;
@@ -65,7 +66,7 @@ public final class InventoryGroup {
     private InventoryGroup(final TotemicNode node, final Executor atDeadline) {
         this.node = node;
         this.atDeadline = atDeadline;
-        files = node.services().resources().files();
+        files = NodeServices.of(node).resources().files();
     }
 
     /**
@@ -75,7 +76,7 @@ public final class InventoryGroup {
      */
     public static void attach(final TotemicNode node, final Executor atDeadline) {
         final InventoryGroup inventory = new InventoryGroup(node, atDeadline);
-        node.services().resources().inventory(inventory::ask);
+        NodeServices.of(node).resources().inventory(inventory::ask);
         inventory.files.whenUsed().thenRun(inventory::join);
         inventory.files.names().whenComplete((names, failure) -> {
             if (failure != null || !names.isEmpty()) {

@@ -57,8 +57,9 @@ public final class Libraries {
 
     private static final String NODE = "io.totemic.TotemicNode";
     private static final List<Need> NEEDS = List.of(
-            new Need("io.totemic.queue.Schedule", "com.cronutils:cron-utils", "com.cronutils.parser.CronParser"),
-            new Need("io.totemic.replicated.Place", "org.pcollections:pcollections", "org.pcollections.PMap"),
+            new Need(
+                    "io.totemic.queue.engine.QueueType", "com.cronutils:cron-utils", "com.cronutils.parser.CronParser"),
+            new Need(NODE, "org.pcollections:pcollections", "org.pcollections.PMap"),
             new Need(NODE, "org.bouncycastle:bcprov-jdk18on", "org.bouncycastle.crypto.Digest"),
             new Need(NODE, "org.agrona:agrona", CLASSES.get("agrona")),
             new Need(NODE, "io.aeron:aeron-client", CLASSES.get("aeron-client")),

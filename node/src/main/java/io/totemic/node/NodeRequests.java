@@ -4,8 +4,8 @@
  */
 package io.totemic.node;
 
+import io.totemic.async.Reply;
 import io.totemic.calls.NodeFutures;
-import io.totemic.calls.Reply;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;

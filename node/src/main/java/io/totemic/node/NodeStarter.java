@@ -25,6 +25,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.spi.NodeResources;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class NodeStarter implements NodeLifecycle {
                 this::self, protocolActors, terminated, new SystemSide(system, new AtomicInteger()), resources);
         final Config config = system.settings().config();
         if (config.hasPath(CLIENT_BUDGET)) {
-            node.services().journal().host().limitClients(config.getBytes(CLIENT_BUDGET));
+            NodeServices.of(node).journal().host().limitClients(config.getBytes(CLIENT_BUDGET));
         }
         if (!isGiven) {
             // For replicas that are opened before the start has read the settings.
@@ -228,7 +229,7 @@ public final class NodeStarter implements NodeLifecycle {
                                 protocolActors,
                                 terminated,
                                 resources,
-                                node.services().journal(),
+                                NodeServices.of(node).journal(),
                                 callbacks)
                         .open(settings, instrumentation, blocking);
             } catch (final RuntimeException | Error e) {

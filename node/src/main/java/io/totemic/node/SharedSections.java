@@ -9,8 +9,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
+import io.totemic.CorosyncText;
 import io.totemic.config.ConfigEdition;
-import io.totemic.settings.CorosyncText;
 import java.util.List;
 
 /**

@@ -4,13 +4,13 @@
  */
 package io.totemic.spi;
 
-import io.totemic.budget.StateBudget;
-import io.totemic.calls.HeldLocks;
+import io.totemic.Replicas;
+import io.totemic.async.HeldLocks;
+import io.totemic.budget.BudgetUse;
 import io.totemic.calls.NodeUsers;
-import io.totemic.calls.OpenStates;
-import io.totemic.calls.Openers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.Headroom;
@@ -18,16 +18,17 @@ import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /** The files, memory and threads that all services on one node share. Safe from any thread. */
-public final class NodeResources {
+public final class NodeResources implements Replicas.Source {
     private final NodeUsers users = new NodeUsers();
     private final HeldLocks heldLocks = new HeldLocks();
-    private final Openers openers = new Openers();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget();
@@ -50,6 +51,10 @@ public final class NodeResources {
         resources.lives = lives;
         resources.configured = configured;
         return resources;
+    }
+
+    public static NodeResources of(final Replicas replicas) {
+        return (NodeResources) replicas.source();
     }
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
@@ -105,12 +110,7 @@ public final class NodeResources {
         return heldLocks;
     }
 
-    /** What opens each durable state only once. */
-    public Openers openers() {
-        return openers;
-    }
-
-    /** The maps and lock tables that are open on this node. */
+    /** The states that are open on this node. */
     public OpenStates openStates() {
         return openStates;
     }
@@ -143,5 +143,20 @@ public final class NodeResources {
     /** The replicas that run on this node. */
     public ReplicaRegistry registry() {
         return registry;
+    }
+
+    @Override
+    public List<Replicas.Status> status() {
+        return registry.status();
+    }
+
+    @Override
+    public BudgetUse budgetUse() {
+        return budget.use();
+    }
+
+    @Override
+    public CompletionStage<Boolean> forceRecovery(final String group) {
+        return registry.forceRecovery(group);
     }
 }

@@ -4,11 +4,13 @@
  */
 package io.totemic.spi;
 
+import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.budget.StateBudget;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeConfig;
 import io.totemic.journal.NodeJournal;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
@@ -18,18 +20,26 @@ import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.Props;
 
 /** What services and tools use of a node, real or simulated, beside its API. Safe from any thread. */
 @InternalApi
-public interface NodeServices {
+public interface NodeServices extends TotemicNode.Services {
+
+    static NodeServices of(final TotemicNode node) {
+        return (NodeServices) node.services();
+    }
+
+    @Override
+    default CompletionStage<List<NodeConfig>> configured() {
+        return settings().thenApply(NodeSettings::configured);
+    }
+
     NodeResources resources();
 
     default ReplicaRegistry registry() {
@@ -44,17 +54,9 @@ public interface NodeServices {
         return resources().users();
     }
 
-    /** Spawns an actor that belongs to the node, and to no actor of the application. */
-    <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
-
-    /** The same, on another dispatcher if the node has several. */
-    <M> ActorRef<M> spawn(Behavior<M> behavior, String name, Props props);
-
-    /** The threads on which application code is called back. */
-    Executor callbacks();
-
-    /** A thread for each task, for application code that blocks for long. Whoever submits tasks bounds their number. */
-    Executor handlers();
+    default OpenStates openStates() {
+        return resources().openStates();
+    }
 
     /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
     void watchMember(GroupMember member, Runnable action);

@@ -4,15 +4,14 @@
  */
 package io.totemic.spi;
 
-import io.totemic.budget.StateBudget;
-import io.totemic.cpg.core.CpgMessage;
+import io.totemic.Replicas.Status;
 import io.totemic.inspection.Content;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.SickNode;
 import io.totemic.spi.ReplicaCommand.Depart;
 import io.totemic.spi.ReplicaCommand.Export;
 import io.totemic.spi.ReplicaCommand.Exported;
 import io.totemic.spi.ReplicaCommand.ForceRecovery;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -38,8 +37,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** The replicas that run on one node: their status, and the way to send them commands. Safe from any thread. */
 public final class ReplicaRegistry {
-    /** Whether the replica of a group executes commands. {@code reason} says why it does not, for people. */
-    public record Status(String group, boolean isServing, String reason) {}
 
     /** A replica as operators see it. {@code isDurable} is empty for one that has failed, or has not started. */
     public record Inspection(Status status, Optional<Boolean> isDurable, Content content, boolean hasOnlyKeepers) {}
@@ -285,7 +282,7 @@ public final class ReplicaRegistry {
      * @throws IllegalArgumentException if no group can have this name
      */
     public Runnable expect(final String group) {
-        checkName(group);
+
         budget.checkRoomToOpen(expected.size());
         expected.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
@@ -295,18 +292,6 @@ public final class ReplicaRegistry {
                 failures.remove(group);
             }
         };
-    }
-
-    /** Throws {@link IllegalArgumentException} if no group can have this name. */
-    public static void checkName(final String group) {
-        if (!StandardCharsets.UTF_8.newEncoder().canEncode(group)) {
-            throw new IllegalArgumentException("the name in " + group
-                    + " has half of a surrogate pair, which cannot be sent: cut names between code points");
-        }
-        final int excessBytes = group.getBytes(StandardCharsets.UTF_8).length - CpgMessage.GROUP_NAME_MAX_BYTES;
-        if (excessBytes > 0) {
-            throw new IllegalArgumentException("the name in " + group + " is too long by " + excessBytes + " bytes");
-        }
     }
 
     /** Registers a service that needs more than its replica to serve, at first for this reason. */

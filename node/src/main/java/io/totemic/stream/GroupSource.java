@@ -12,6 +12,7 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.spi.NodeServices;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
@@ -105,7 +106,7 @@ final class GroupSource<T>
                     materialized.completeExceptionally(failure);
                 }
             });
-            user = node.services()
+            user = NodeServices.of(node)
                     .users()
                     .onEnd(() ->
                             onFailed.invoke(new IllegalStateException("the node of group " + group + " has ended")));

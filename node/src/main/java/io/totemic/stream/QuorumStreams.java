@@ -8,6 +8,7 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
@@ -44,7 +45,7 @@ public final class QuorumStreams {
                 .map(VoteQuorum.VerdictChanged::status)
                 .viaMat(KillSwitches.single(), Keep.both())
                 .watchTermination((both, done) -> {
-                    final NodeUsers.User user = node.services().users().onEnd(both.second()::shutdown);
+                    final NodeUsers.User user = NodeServices.of(node).users().onEnd(both.second()::shutdown);
                     done.whenComplete((over, failure) -> user.close());
                     return both.first();
                 });

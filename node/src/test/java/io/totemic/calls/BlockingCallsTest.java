@@ -8,6 +8,8 @@ import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.async.Deadline;
+import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls.Call;
 import java.time.Duration;
 import java.util.ArrayList;

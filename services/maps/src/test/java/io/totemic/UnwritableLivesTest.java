@@ -12,6 +12,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
+import io.totemic.spi.NodeResources;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,15 +34,17 @@ final class UnwritableLivesTest {
             LoneNode.get(ReplicatedMap.open(node.totemic(), "orders", MapSettings.of(String.class, String.class))
                     .put("key", "value"));
             within(Duration.ofNanos(LIMIT_NS))
-                    .until(() -> !replicas.resources().registry().sickNodes().isEmpty());
-            assertThat(replicas.resources().registry().sickNodes())
+                    .until(() ->
+                            !NodeResources.of(replicas).registry().sickNodes().isEmpty());
+            assertThat(NodeResources.of(replicas).registry().sickNodes())
                     .containsExactly(new SickNode(NodeId.of(1), Symptom.REPLICA_NOT_STORED));
 
             Files.delete(obstacle);
             Files.deleteIfExists(obstacle.getParent());
 
             within(Duration.ofNanos(LIMIT_NS))
-                    .until(() -> replicas.resources().registry().sickNodes().isEmpty());
+                    .until(() ->
+                            NodeResources.of(replicas).registry().sickNodes().isEmpty());
             assertThat(directory.resolve("lives_1")).content().contains("orders");
         }
     }

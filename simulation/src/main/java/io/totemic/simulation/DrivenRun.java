@@ -21,6 +21,7 @@ import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
 import io.totemic.spi.NodeResources;
+import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
@@ -311,7 +312,7 @@ public final class DrivenRun {
 
     /** What the services of a running node share. */
     public NodeResources resources(final NodeId node) {
-        return actorsOf(node).totemic().services().resources();
+        return NodeServices.of(actorsOf(node).totemic()).resources();
     }
 
     /** Spawns an actor that belongs to no node. */

@@ -12,6 +12,7 @@ import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
 import io.totemic.settings.NodeSettings;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.Disk;
 import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
@@ -168,11 +169,11 @@ public final class SimulatedHost {
         return () -> {
             final ClusterConfig read = config;
             final TotemicNode reader = running.get();
-            return reader.services()
+            return NodeServices.of(reader)
                     .refusalOf(read)
                     .thenApply(rule -> rule.isEmpty()
                             ? new Reading.Ready(
-                                    () -> reader.services().reconfigure(read),
+                                    () -> NodeServices.of(reader).reconfigure(read),
                                     NodeSettings.quorumSettings(read, node)
                                             .roster()
                                             .toString(),

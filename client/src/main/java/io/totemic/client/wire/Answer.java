@@ -9,13 +9,13 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Reason;
-import io.totemic.map.core.Bytes;
-import io.totemic.map.core.Stored;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Stored;
 import io.totemic.queue.JobCounts;
 import io.totemic.queue.QueueStore;
 import io.totemic.replicated.Place;
-import io.totemic.topic.core.Page;
-import io.totemic.topic.core.StoredEvent;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.StoredEvent;
 import java.util.List;
 import java.util.Optional;
 

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.replicated.Place;
 import java.io.IOException;

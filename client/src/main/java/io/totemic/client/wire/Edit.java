@@ -6,9 +6,9 @@ package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.core.Bytes;
-import io.totemic.map.core.Change;
-import io.totemic.map.core.Condition;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
 import io.totemic.replicated.Place;
 
 /** One change of a write, as a client sends it. Without an action it is a put. */

@@ -5,7 +5,7 @@
 package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.topic.core.StoredEvent;
+import io.totemic.topic.data.StoredEvent;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 

@@ -5,8 +5,8 @@
 package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.DaemonThreads;
-import io.totemic.calls.HandlerThreads;
+import io.totemic.async.DaemonThreads;
+import io.totemic.async.HandlerThreads;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;

@@ -26,7 +26,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.util.TokenBuffer;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import java.io.IOException;
 import java.util.Arrays;

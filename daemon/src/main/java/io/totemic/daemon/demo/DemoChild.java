@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.demo;
 
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.daemon.process.JavaProcess;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -5,7 +5,7 @@
 package io.totemic.daemon.keys;
 
 import io.totemic.Keys;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
 import io.totemic.log.NodeLoggers;

@@ -31,6 +31,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.UnusableFileException;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -259,7 +260,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             final boolean isForClients,
             final CompletableFuture<String> unserved) {
         if (isForClients) {
-            totemic.services().journal().host().requireClients();
+            NodeServices.of(totemic).journal().host().requireClients();
         }
         final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
         served.thenAccept(unserved::complete);

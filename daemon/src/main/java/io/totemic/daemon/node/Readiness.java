@@ -7,6 +7,7 @@ package io.totemic.daemon.node;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,7 +39,7 @@ final class Readiness {
 
     private static void awaitHost(
             final ActorSystem<?> system, final TotemicNode node, final CompletableFuture<Done> whole) {
-        if (node.services().journal().host().problem().isEmpty()) {
+        if (NodeServices.of(node).journal().host().problem().isEmpty()) {
             whole.complete(Done.getInstance());
         } else {
             system.scheduler()

@@ -5,7 +5,7 @@
 package io.totemic.daemon.node;
 
 import io.totemic.TotemicNode;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigChange;
 import io.totemic.config.ConfigEdition;
@@ -25,6 +25,7 @@ import io.totemic.journal.HostConditions;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.KeyState;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.io.IOException;
@@ -105,7 +106,8 @@ final class ReloadableFile implements ConfigurationFile {
     /** Reloads change this node, from now on. */
     void change(final TotemicNode changed) {
         keys = new KeyReload(changed.keys());
-        encryption = new EncryptionReload(changed.keys(), changed.services().encryption());
+        encryption =
+                new EncryptionReload(changed.keys(), NodeServices.of(changed).encryption());
         node = changed;
         final Future<?> looks =
                 blocking.scheduleWithFixedDelay(this::look, LOOK_EVERY_MS, LOOK_EVERY_MS, TimeUnit.MILLISECONDS);
@@ -130,7 +132,7 @@ final class ReloadableFile implements ConfigurationFile {
     }
 
     private void publish(final Optional<NextStart> found) {
-        final HostConditions host = node.services().journal().host();
+        final HostConditions host = NodeServices.of(node).journal().host();
         // Logged at the second look: a file may be half written, or a reload may be about to apply it.
         if (found.equals(host.nextStart()) && !found.equals(logged)) {
             logged = found;
@@ -277,7 +279,7 @@ final class ReloadableFile implements ConfigurationFile {
     /** Why the ring could not change to this configuration; empty if it could. */
     private Optional<String> refusalOf(final ClusterConfig next) {
         try {
-            return node.services().refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
+            return NodeServices.of(node).refusalOf(next).toCompletableFuture().get(ANSWER_WITHIN_S, TimeUnit.SECONDS);
         } catch (final ExecutionException | TimeoutException failure) {
             return Optional.of("the node does not answer: " + failure);
         } catch (final InterruptedException ending) {
@@ -290,7 +292,7 @@ final class ReloadableFile implements ConfigurationFile {
     private void apply(final Next next) {
         version = next.edition().config().totem().configVersion();
         if (next.isClusterChanged()) {
-            node.services().reconfigure(next.edition().config()).whenComplete((done, failure) -> {
+            NodeServices.of(node).reconfigure(next.edition().config()).whenComplete((done, failure) -> {
                 if (failure != null) {
                     CFG.error("{} was not applied: {}", file, failure.getMessage());
                 }

@@ -22,6 +22,7 @@ import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.membership.StateFileException;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -218,7 +219,7 @@ public final class RunningNode {
     private static void stop(final ActorSystem<Void> system) {
         // A keeper first waits for the locks of its clients, and then until other nodes have its states.
         final long handOverS =
-                Totemic.get(system).services().registry().keeping().isKeeper()
+                NodeServices.of(Totemic.get(system)).registry().keeping().isKeeper()
                         ? 2 * NodeUsers.waitedFor(system).toSeconds()
                         : 0;
         try {

@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.notify;
 
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.daemon.notify.core.Report;
 import java.io.IOException;
 import java.time.Duration;

@@ -5,7 +5,7 @@
 package io.totemic.daemon.recorder;
 
 import io.totemic.NodeProbe;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
-import io.totemic.calls.Deadline;
+import io.totemic.async.Deadline;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Limits;

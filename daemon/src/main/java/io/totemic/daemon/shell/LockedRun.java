@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.shell;
 
-import io.totemic.calls.Deadline;
+import io.totemic.async.Deadline;
 import io.totemic.client.HeldLock;
 import io.totemic.daemon.process.HangupSignal;
 import io.totemic.daemon.supervise.ProcessTree;

@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.state;
 
-import io.totemic.replicated.Backup;
+import io.totemic.replicated.engine.Backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.shell.EntryCommand;
 import io.totemic.protocol.NodeId;
-import io.totemic.replicated.Backup;
+import io.totemic.replicated.engine.Backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

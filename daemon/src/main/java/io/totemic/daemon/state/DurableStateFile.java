@@ -5,8 +5,8 @@
 package io.totemic.daemon.state;
 
 import io.totemic.protocol.ClusterId;
-import io.totemic.replicated.core.LogEntry;
-import io.totemic.replicated.core.StateLabel;
+import io.totemic.replicated.engine.core.LogEntry;
+import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
 import java.io.IOException;

@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.supervise;
 
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;

@@ -6,7 +6,7 @@ package io.totemic.daemon.supervise;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.management.status.NodeQuestion;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -103,7 +104,7 @@ final class ChangingNodesTest {
     }
 
     private String refusalOf(final ClusterConfig next) throws Exception {
-        return get(nodes.get(2).totemic().services().refusalOf(next)).orElse("");
+        return get(NodeServices.of(nodes.get(2).totemic()).refusalOf(next)).orElse("");
     }
 
     private void start(final ClusterConfig config, final int id) throws Exception {
@@ -135,7 +136,7 @@ final class ChangingNodesTest {
         final List<CompletionStage<SendResult>> results = new ArrayList<>();
         for (final int id : ids) {
             sendBatch(results);
-            get(nodes.get(id).totemic().services().reconfigure(next));
+            get(NodeServices.of(nodes.get(id).totemic()).reconfigure(next));
         }
         sendBatch(results);
         awaitAll(results);

@@ -14,6 +14,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.membership.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,8 +61,8 @@ final class EncryptingReloadTest {
 
         for (final RunningNode node : nodes) {
             awaitUntil(() -> get(node.totemic().keys().status()).isEncrypted());
-            awaitUntil(
-                    () -> node.totemic().services().journal().host().nextStart().isEmpty());
+            awaitUntil(() ->
+                    NodeServices.of(node.totemic()).journal().host().nextStart().isEmpty());
         }
         assertThat(reload(OFF, OFF)).asString().contains("Refused", "needs a restart of all nodes");
         assertThat(ringOf(0).installedRingId()).isEqualTo(ring);
@@ -74,7 +75,7 @@ final class EncryptingReloadTest {
     private ReloadResult reload(final String ofFirst, final String ofSecond) throws Exception {
         write(1, ofFirst);
         write(2, ofSecond);
-        return get(nodes.get(0).totemic().services().reload());
+        return get(NodeServices.of(nodes.get(0).totemic()).reload());
     }
 
     private MembershipStatus ringOf(final int index) throws Exception {

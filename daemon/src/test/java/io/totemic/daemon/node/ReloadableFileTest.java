@@ -15,6 +15,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.io.InputStream;
 import java.net.URI;
@@ -107,7 +108,7 @@ class ReloadableFileTest {
     private static ReloadResult reload(final String from, final String to) throws Exception {
         assertThat(text).contains(from);
         Files.writeString(file, text.replace(from, to));
-        return get(node.totemic().services().reload());
+        return get(NodeServices.of(node.totemic()).reload());
     }
 
     private static List<String> refusals(final String from, final String to) throws Exception {
@@ -118,7 +119,8 @@ class ReloadableFileTest {
     void shouldChangeTimersWhileItRuns() throws Exception {
         assertThat(reload("token: 1000", "token: 2000")).isInstanceOf(ReloadResult.Made.class);
 
-        awaitUntil(() -> get(node.totemic().services().settings()).membership().tokenNs() == 2_000_000_000L);
+        awaitUntil(() ->
+                get(NodeServices.of(node.totemic()).settings()).membership().tokenNs() == 2_000_000_000L);
     }
 
     @Test
@@ -133,8 +135,7 @@ class ReloadableFileTest {
     }
 
     private static String nextStart() {
-        return node.totemic()
-                .services()
+        return NodeServices.of(node.totemic())
                 .journal()
                 .host()
                 .nextStart()
@@ -195,7 +196,7 @@ class ReloadableFileTest {
         assertThat(nextStart()).doesNotContain("secret");
 
         Files.delete(file);
-        get(node.totemic().services().reload());
+        get(NodeServices.of(node.totemic()).reload());
         awaitUntil(() -> nextStart().contains("does not exist"));
         mend();
     }

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.HeldLock;
 import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.nio.file.Files;

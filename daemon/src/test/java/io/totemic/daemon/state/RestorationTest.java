@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.protocol.NodeId;
-import io.totemic.replicated.Backup;
-import io.totemic.replicated.core.Version;
+import io.totemic.replicated.engine.Backup;
+import io.totemic.replicated.engine.core.Version;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;
 import java.io.ByteArrayInputStream;

@@ -6,7 +6,7 @@ package io.totemic.management.metrics;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.totemic.budget.BudgetUse;
-import io.totemic.budget.StateUse;
+import io.totemic.memory.StateUse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,9 +5,9 @@
 package io.totemic.management.status;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.OpenStates;
 import io.totemic.inspection.Content;
 import io.totemic.roles.Roles;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry.Inspection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

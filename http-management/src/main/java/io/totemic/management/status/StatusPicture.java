@@ -5,11 +5,11 @@
 package io.totemic.management.status;
 
 import io.totemic.Replicas;
-import io.totemic.budget.StateUse;
 import io.totemic.config.NodeConfig;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
 import io.totemic.membership.core.PeerStatus;
+import io.totemic.memory.StateUse;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;

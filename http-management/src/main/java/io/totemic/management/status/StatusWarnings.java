@@ -4,8 +4,8 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.budget.StateUse;
 import io.totemic.journal.Disturbances;
+import io.totemic.memory.StateUse;
 import io.totemic.protocol.codec.FrameFault;
 import java.util.ArrayList;
 import java.util.EnumSet;

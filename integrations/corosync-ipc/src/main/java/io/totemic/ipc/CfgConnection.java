@@ -16,6 +16,7 @@ import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.tool.CfgOutcome;
 import io.totemic.ipc.core.tool.ClusterLink;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeServices;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Objects;
@@ -148,7 +149,7 @@ final class CfgConnection extends ClientConnection {
     private void reload() {
         getContext()
                 .pipeToSelf(
-                        node.services().reload(),
+                        NodeServices.of(node).reload(),
                         (result, failure) -> new Answer(CfgMessages.done(
                                 CfgMessages.RELOAD,
                                 failure == null ? CfgOutcome.errorOf(result) : ClientError.FAILED_OPERATION)));

@@ -12,6 +12,7 @@ import io.totemic.ipc.core.tool.CfgReport;
 import io.totemic.ipc.core.tool.CfgRequest;
 import io.totemic.ipc.core.tool.ClusterLink;
 import io.totemic.ipc.core.tool.ToolAnswer;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +53,7 @@ final class CfgTool implements Tool {
             return links().thenApply(links -> CfgReport.address(links, wanted));
         }
         if (request instanceof CfgRequest.Reload) {
-            return surroundings.node().services().reload().thenApply(CfgOutcome::ofReload);
+            return NodeServices.of(surroundings.node()).reload().thenApply(CfgOutcome::ofReload);
         }
         return done(request).thenApply(result -> CfgOutcome.of(request, result));
     }

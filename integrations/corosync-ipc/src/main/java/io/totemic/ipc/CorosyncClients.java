@@ -13,6 +13,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.Users;
+import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class CorosyncClients {
         final CompletableFuture<Done> listening = new CompletableFuture<>();
         system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> {
             try {
-                configuration.open(node.self(), node.services().journal().host());
+                configuration.open(node.self(), NodeServices.of(node).journal().host());
                 final ActorRef<ListenerActor.Command> service = system.systemActorOf(
                         service(node, configuration, control, prefix, listening),
                         "totemic-clients",
@@ -107,7 +108,7 @@ public final class CorosyncClients {
         return Behaviors.setup(context -> {
             final DispatcherSelector here = DispatcherSelector.sameAsParent();
             final ConnectedClients clients =
-                    new ConnectedClients(node.services().journal());
+                    new ConnectedClients(NodeServices.of(node).journal());
             final ActorRef<Cmap.Command> cmap = context.spawn(
                     CmapActor.create(
                             new NodeStatistics(node, configuration, clients), new BudgetForKeys(clients.budget())),

@@ -12,6 +12,7 @@ import io.totemic.journal.Durations;
 import io.totemic.journal.RingMeter;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.OrfToken;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.link.FrameCounts;
 import io.totemic.totem.link.LinkState;
 import io.totemic.totem.link.LinkStatus;
@@ -61,7 +62,7 @@ final class NodeStatistics implements Statistics {
         clients.addTo(keys);
         return node.view().thenApply(view -> {
             addTo(keys, view);
-            addTo(keys, node.services().journal().meter());
+            addTo(keys, NodeServices.of(node).journal().meter());
             addLinksTo(keys, view);
             return keys;
         });
@@ -101,13 +102,13 @@ final class NodeStatistics implements Statistics {
         for (final NodeId each : cluster.addresses().keySet()) {
             final String link = "stats.knet.node" + each + ".link" + cluster.link() + ".";
             final int connected = view.membership().members().contains(each) ? 1 : 0;
-            final int joins = node.services().journal().joins().latest().getOrDefault(each, 0);
+            final int joins = NodeServices.of(node).journal().joins().latest().getOrDefault(each, 0);
             keys.put(link + "connected", CmapValue.u8(connected));
             keys.put(link + "up_count", CmapValue.u32(joins));
             keys.put(link + "down_count", CmapValue.u32(Math.max(0, joins - connected)));
             keys.put(link + "enabled", CmapValue.u8(1));
         }
-        final LinkState state = node.services().journal().host().links();
+        final LinkState state = NodeServices.of(node).journal().host().links();
         for (final LinkStatus status : state.links()) {
             final String link = "stats.knet.node" + status.peer() + ".link" + status.link() + ".";
             if (state.isRedundant()) {

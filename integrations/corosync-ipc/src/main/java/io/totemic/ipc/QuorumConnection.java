@@ -12,6 +12,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
 
@@ -28,7 +29,7 @@ final class QuorumConnection extends ClientConnection {
 
     QuorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
         super(context, channel);
-        news = new QuorumNews(node.services().journal().joins()::on);
+        news = new QuorumNews(NodeServices.of(node).journal().joins()::on);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
 

@@ -15,6 +15,7 @@ import io.totemic.ipc.core.tool.UncountedReport;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteChange;
+import io.totemic.spi.NodeServices;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -77,7 +78,7 @@ final class QuorumTool implements Tool {
             return CompletableFuture.completedFuture(report(news.status(), show));
         }
         final String name = news.status().device().name();
-        return node.services()
+        return NodeServices.of(node)
                 .<VoteQuorum.DeviceAnswer>askQuorum(replyTo -> new VoteQuorum.UnregisterDevice(name, replyTo))
                 .thenApply(answer -> ToolAnswer.of(""));
     }

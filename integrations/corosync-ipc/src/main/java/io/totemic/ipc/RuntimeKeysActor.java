@@ -14,6 +14,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumStatus.Flag;
 import io.totemic.protocol.QuorumStatus.Mode;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
             final ActorRef<Cmap.Command> cmap,
             final ActorRef<RingKnown> listener) {
         super(context);
-        news = new QuorumNews(node.services().journal().joins()::on);
+        news = new QuorumNews(NodeServices.of(node).journal().joins()::on);
         this.node = node;
         this.configuration = configuration;
         this.cmap = cmap;

@@ -12,6 +12,7 @@ import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.journal.ClientBudget;
 import io.totemic.log.NodeLoggers;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
@@ -93,11 +94,11 @@ final class ToolActor extends AbstractBehavior<ToolActor.Command> {
             final String prefix) {
         super(context);
         this.news = news;
-        budget = node.services().journal().host().clients();
+        budget = NodeServices.of(node).journal().host().clients();
         this.tools = tools;
         this.admission = admission;
         self = context.getSelf();
-        server = new ToolSocket(prefix, node.services().journal().host(), () -> self.tell(new Connecting()));
+        server = new ToolSocket(prefix, NodeServices.of(node).journal().host(), () -> self.tell(new Connecting()));
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
 

@@ -12,6 +12,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.VotequorumMessages;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
@@ -40,7 +41,7 @@ final class VotequorumConnection extends ClientConnection {
         super(context, channel);
         this.node = node;
         changes = new VoteChanges(node);
-        node.services()
+        NodeServices.of(node)
                 .tellQuorum(new VoteQuorum.SubscribeToRings(
                         context.messageAdapter(VoteQuorum.RingBegun.class, NewRing::new)));
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
@@ -134,7 +135,7 @@ final class VotequorumConnection extends ClientConnection {
                                 request,
                                 getContext().messageAdapter(VoteQuorum.DeviceAnswer.class, DeviceAnswered::new))
                         .ifPresentOrElse(
-                                node.services()::tellQuorum,
+                                NodeServices.of(node)::tellQuorum,
                                 () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
         }
     }

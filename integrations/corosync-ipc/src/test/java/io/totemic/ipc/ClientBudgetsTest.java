@@ -20,6 +20,7 @@ import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.LocalClient;
 import io.totemic.journal.ClientBudget;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeServices;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -110,7 +111,7 @@ final class ClientBudgetsTest {
                         PREFIX)
                 .toCompletableFuture()
                 .join();
-        budget = totemic.services().journal().host().clients();
+        budget = NodeServices.of(totemic).journal().host().clients();
     }
 
     @AfterAll

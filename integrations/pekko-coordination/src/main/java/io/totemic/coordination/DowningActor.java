@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -133,7 +134,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                 })
                 .onMessage(VerdictReceived.class, m -> {
                     hasStarted = true;
-                    isQuorate = node.services().primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
+                    isQuorate = NodeServices.of(node).primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })

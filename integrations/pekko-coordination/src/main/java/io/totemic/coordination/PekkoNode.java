@@ -7,6 +7,7 @@ package io.totemic.coordination;
 import io.totemic.Totemic;
 import io.totemic.lock.Locks;
 import io.totemic.log.NodeLoggers;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -49,10 +50,12 @@ final class PekkoNode implements Extension {
     /** The takeover delay at the start. Fails if the node cannot start, unless the application has started it. */
     CompletionStage<Duration> whenStarted() {
         return started.thenCompose(done -> node.takeoverDelay())
-                .exceptionallyCompose(failure ->
-                        node.services().startedWith().toCompletableFuture().isDone()
-                                ? node.takeoverDelay()
-                                : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure -> NodeServices.of(node)
+                                .startedWith()
+                                .toCompletableFuture()
+                                .isDone()
+                        ? node.takeoverDelay()
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** That of this actor system. The first call starts the node, unless the application does that. */

@@ -22,7 +22,9 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.engine.ReplicaActors;
 import io.totemic.singleton.ClusterSingleton;
+import io.totemic.spi.NodeServices;
 import java.net.DatagramSocket;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -232,7 +234,7 @@ final class ContractTest {
         assertThat(left).failsWithin(Duration.ofMillis(2_500));
         unblocked.release();
         get(left);
-        assertThat(node.services().users().isLeftInUse()).isFalse();
+        assertThat(NodeServices.of(node).users().isLeftInUse()).isFalse();
     }
 
     @Test
@@ -266,7 +268,7 @@ final class ContractTest {
                                 ReplicationSettings.of(codec, codec),
                                 codec),
                         "replica")
-                .tell(ReplicatedStateMachine.execute(0L, answer::complete));
+                .tell(ReplicaActors.execute(0L, answer::complete));
         assertThat(get(answer)).asString().contains("Unknown", "ArithmeticException");
         assertThat(node.replicas().status())
                 .singleElement()

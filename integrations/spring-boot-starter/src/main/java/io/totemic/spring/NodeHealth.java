@@ -6,6 +6,7 @@ package io.totemic.spring;
 
 import io.totemic.Totemic;
 import io.totemic.client.TotemicClient;
+import io.totemic.spi.NodeServices;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -24,9 +25,9 @@ record NodeHealth(String status, Map<String, ?> details) {
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> waiting.put(replica.group(), replica.reason()));
         final String whileRunning =
-                waiting.isEmpty() && !totemic.services().users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
+                waiting.isEmpty() && !NodeServices.of(totemic).users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
         return new NodeHealth(
-                totemic.services().users().hasEnded() ? "DOWN" : whileRunning,
+                NodeServices.of(totemic).users().hasEnded() ? "DOWN" : whileRunning,
                 Map.of("node", totemic.self().unsigned(), "waiting", waiting));
     }
 }

@@ -12,7 +12,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.totemic.embedded.ApplicationConfig;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.node.SettingNames;
 import java.util.ArrayList;
 import java.util.Arrays;

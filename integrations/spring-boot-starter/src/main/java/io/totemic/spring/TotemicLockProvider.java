@@ -7,7 +7,7 @@ package io.totemic.spring;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.totemic.Totemic;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.client.TotemicClient;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.Lifetime;

@@ -7,13 +7,13 @@ package io.totemic.gateway;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
-import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.engine.TableCalls;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
-import io.totemic.map.core.Bytes;
-import io.totemic.queue.ProxyQueue;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.engine.ProxyMap;
+import io.totemic.queue.engine.ProxyQueue;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -84,7 +84,7 @@ final class ClientSession {
         activeAtNs = nowNs;
     }
 
-    void onAcquire(final Question question, final Call.Acquire call, final Locks table, final long arrivedNs) {
+    void onAcquire(final Question question, final Call.Acquire call, final TableCalls table, final long arrivedNs) {
         if (!locks.containsKey(call.id()) && locks.size() >= Limits.LOCKS_IN_SESSION_MAX) {
             question.refuse(
                     Reason.FULL, "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
@@ -282,11 +282,11 @@ final class ClientSession {
     boolean dependsOnAny(final Set<String> groups) {
         return !groups.isEmpty()
                 && (locks.values().stream()
-                                .anyMatch(lock -> groups.contains(ProxyLock.groupOf(States.tableOf(lock.call))))
+                                .anyMatch(lock -> groups.contains(LockEngine.TABLES.groupOf(States.tableOf(lock.call))))
                         || consumers.values().stream().anyMatch(consumer -> groups.contains(consumer.group)));
     }
 
-    boolean uses(final Locks table) {
+    boolean uses(final TableCalls table) {
         return locks.values().stream().anyMatch(lock -> lock.table.equals(table));
     }
 

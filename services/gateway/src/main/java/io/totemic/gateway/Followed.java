@@ -4,9 +4,9 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.map.ProxyMap;
 import io.totemic.map.Subscription;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.engine.ProxyMap;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;

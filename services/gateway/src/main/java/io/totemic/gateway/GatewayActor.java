@@ -5,7 +5,7 @@
 package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
-import io.totemic.calls.LockScope;
+import io.totemic.async.LockScope;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
@@ -13,12 +13,13 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.StateName;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.log.NodeLoggers;
-import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
+import io.totemic.map.engine.ProxyMap;
 import io.totemic.protocol.QuorumLease;
-import io.totemic.queue.ProxyQueue;
+import io.totemic.queue.engine.ProxyQueue;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -105,7 +106,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
         maps = new MapRequests(clock, running);
         final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
-        user = node.services().users().add(leave, leave);
+        user = NodeServices.of(node).users().add(leave, leave);
     }
 
     @Override
@@ -152,7 +153,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private void onTick(final long nowNs) {
-        stalledGroups = node.services().registry().stalledGroups();
+        stalledGroups = NodeServices.of(node).registry().stalledGroups();
         opening.removeIf(this::tryToMake);
         watches.onTick();
         running.onTick(nowNs);
@@ -257,7 +258,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             question.refuse(Reason.NOT_QUORATE, "the node has no quorum");
         } else if (call instanceof Call.Acquire
                 && !expectsClients
-                && node.services().primaryRule().votes().size() == 1) {
+                && NodeServices.of(node).primaryRule().votes().size() == 1) {
             question.refuse(
                     Reason.REFUSED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");

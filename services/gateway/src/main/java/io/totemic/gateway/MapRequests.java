@@ -4,19 +4,19 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.calls.Reply;
+import io.totemic.async.Reply;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
-import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
-import io.totemic.map.core.Bytes;
-import io.totemic.map.core.Fence;
-import io.totemic.map.core.MapResult;
-import io.totemic.map.core.Stored;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Fence;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.map.engine.ProxyMap;
 import io.totemic.payload.PlainPayloads;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.queue.ProxyQueue;
+import io.totemic.queue.engine.ProxyQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

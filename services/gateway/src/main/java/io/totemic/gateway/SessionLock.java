@@ -9,7 +9,8 @@ import io.totemic.client.wire.Call;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
+import io.totemic.lock.engine.TableCalls;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,13 +22,13 @@ final class SessionLock {
     private static final int RENEWALS = 4;
 
     final Call.Acquire call;
-    final Locks table;
+    final TableCalls table;
     final ProxyLock proxy;
     private Answer.LockState toldState = Answer.LockState.WAITING;
     private boolean isLeased;
     private long renewAtNs;
 
-    SessionLock(final Call.Acquire call, final Locks table, final Runnable onChange) {
+    SessionLock(final Call.Acquire call, final TableCalls table, final Runnable onChange) {
         this.call = call;
         this.table = table;
         proxy = new ProxyLock(

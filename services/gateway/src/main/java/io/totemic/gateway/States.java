@@ -5,18 +5,25 @@
 package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
-import io.totemic.calls.OpenStates;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.Candidate;
-import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
-import io.totemic.map.ProxyMap;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.engine.LockType;
+import io.totemic.lock.engine.ProxyLock;
+import io.totemic.lock.engine.TableCalls;
+import io.totemic.map.MapStore;
 import io.totemic.map.Reason;
-import io.totemic.queue.ProxyQueue;
+import io.totemic.map.engine.ProxyMap;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.engine.ProxyQueue;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
-import io.totemic.topic.ProxyTopic;
+import io.totemic.topic.TopicStore;
+import io.totemic.topic.engine.ProxyTopic;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,7 +37,7 @@ final class States {
 
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private record OwnTable(Locks table, long usedAtNs) {}
+    private record OwnTable(TableCalls table, long usedAtNs) {}
 
     private final TotemicNode node;
     private final OpenStates open;
@@ -42,23 +49,23 @@ final class States {
     States(final TotemicNode node, final Optional<Gateway.Keeping> keeping) {
         this.node = node;
         this.keeping = keeping;
-        open = node.services().resources().openStates();
+        open = NodeServices.of(node).openStates();
     }
 
     static String tableOf(final Call.Acquire call) {
-        return call.election() == null ? ProxyLock.DEFAULT_TABLE : Candidate.TABLE_PREFIX + call.election();
+        return call.election() == null ? ProxyLock.DEFAULT_TABLE : Candidate.tableOf(call.election());
     }
 
     Optional<ProxyMap> map(final String name) {
-        return open.find(ProxyMap.groupOf(name), ProxyMap.class, ProxyMap::isClosed);
+        return open.find(MapStore.KIND.groupOf(name), OpenState.class).map(ProxyMap::of);
     }
 
     Optional<ProxyTopic> topic(final String name) {
-        return open.find(ProxyTopic.GROUP_PREFIX + name, ProxyTopic.class, ProxyTopic::isClosed);
+        return open.find(TopicStore.KIND.groupOf(name), ProxyTopic.class);
     }
 
     Optional<ProxyQueue> queue(final String name) {
-        return open.find(ProxyQueue.groupOf(name), ProxyQueue.class, ProxyQueue::isClosed);
+        return open.find(QueueStore.KIND.groupOf(name), ProxyQueue.class);
     }
 
     /** Empty while the state is not open. */
@@ -90,8 +97,8 @@ final class States {
         };
     }
 
-    Optional<Locks> table(final String name) {
-        return open.find(ProxyLock.groupOf(name), Locks.class, Locks::isClosed);
+    Optional<TableCalls> table(final String name) {
+        return open.find(LockEngine.TABLES.groupOf(name), TableCalls.class);
     }
 
     /** Returns whether the question need not wait: its state takes calls, or it has been refused. */
@@ -129,11 +136,11 @@ final class States {
 
     private void openTable(final String name, final Question question, final long nowNs) {
         if (keeping.isPresent()) {
-            keep(ProxyLock.groupOf(name), question);
+            keep(LockEngine.TABLES.groupOf(name), question);
             return;
         }
         try {
-            ownTables.put(name, new OwnTable(Locks.open(node, name), nowNs));
+            ownTables.put(name, new OwnTable(new LockType().open(node, name), nowNs));
         } catch (final IllegalStateException noRoom) {
             question.refuse(Reason.FULL, noRoom.getMessage());
         }
@@ -141,7 +148,7 @@ final class States {
 
     /** Answers a call whose state has not appeared. */
     void refuseAbsent(final Question question, final Call.ToState call) {
-        final ReplicaRegistry registry = node.services().registry();
+        final ReplicaRegistry registry = NodeServices.of(node).registry();
         final Optional<String> delay =
                 registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
         if (keeping.isEmpty()) {
@@ -159,7 +166,7 @@ final class States {
         }
     }
 
-    void closeUnused(final Predicate<Locks> isInUse, final long nowNs) {
+    void closeUnused(final Predicate<TableCalls> isInUse, final long nowNs) {
         ownTables.replaceAll((name, own) -> isInUse.test(own.table) ? new OwnTable(own.table, nowNs) : own);
         ownTables.values().stream()
                 .filter(own -> nowNs - own.usedAtNs > UNUSED_NS)

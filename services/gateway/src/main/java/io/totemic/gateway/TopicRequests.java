@@ -7,9 +7,9 @@ package io.totemic.gateway;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.map.NotDoneException;
-import io.totemic.topic.ProxyTopic;
 import io.totemic.topic.TopicStore;
-import io.totemic.topic.core.StoredEvent;
+import io.totemic.topic.data.StoredEvent;
+import io.totemic.topic.engine.ProxyTopic;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

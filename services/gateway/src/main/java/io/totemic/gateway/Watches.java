@@ -5,7 +5,7 @@
 package io.totemic.gateway;
 
 import io.totemic.client.wire.StateName;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;

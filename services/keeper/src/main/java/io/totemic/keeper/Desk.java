@@ -6,8 +6,8 @@ package io.totemic.keeper;
 
 import io.totemic.budget.BudgetUse;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.replicated.StateKind;
 import io.totemic.spi.NodeServices;
-import io.totemic.spi.ReplicaRegistry;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ final class Desk {
                     "a keeper holds only states whose names begin with " + String.join(" or ", KeptType.prefixes()));
         }
         try {
-            ReplicaRegistry.checkName(group);
+            new StateKind("", "group", "").checkedGroupOf(group);
         } catch (final IllegalArgumentException wrong) {
             return Optional.of(wrong.getMessage());
         }

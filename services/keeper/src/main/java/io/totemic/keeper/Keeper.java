@@ -6,6 +6,7 @@ package io.totemic.keeper;
 
 import io.totemic.TotemicNode;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.NodeServices;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,14 +24,17 @@ public final class Keeper {
     private final ActorRef<KeeperActor.Command> actor;
 
     private Keeper(final TotemicNode node) {
-        desk = new Desk(node.services());
+        desk = new Desk(NodeServices.of(node));
         actor = node.services().spawn(KeeperActor.create(node, desk), "totemic-keeper");
     }
 
     /** Makes this node, real or simulated, a keeper. Call it once. */
     public static Keeper start(final TotemicNode node) {
-        node.services().registry().keeping().missing(Map.of(Keeping.KEEPERS, "the keeper is looking for its states"));
-        node.services().budget().onKeeping();
+        NodeServices.of(node)
+                .registry()
+                .keeping()
+                .missing(Map.of(Keeping.KEEPERS, "the keeper is looking for its states"));
+        NodeServices.of(node).budget().onKeeping();
         return new Keeper(node);
     }
 

@@ -4,17 +4,18 @@
  */
 package io.totemic.keeper;
 
+import io.totemic.Replicas;
 import io.totemic.TotemicNode;
-import io.totemic.budget.StateBudget;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.keeper.core.Holdings;
 import io.totemic.log.NodeLoggers;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.spi.Keeping;
-import io.totemic.spi.ReplicaRegistry;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         this.timers = timers;
         this.node = node;
         this.desk = desk;
-        keeping = node.services().registry().keeping();
+        keeping = NodeServices.of(node).registry().keeping();
         clock = SchedulerClock.of(context.getSystem());
         final ActorRef<Command> self = context.getSelf();
         // A new ring may bring states, and the keeper must not seem ready without them.
@@ -113,7 +114,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private Behavior<Command> list() {
         getContext()
                 .pipeToSelf(
-                        StoredStates.in(node.services().resources().files()),
+                        StoredStates.in(NodeServices.of(node).resources().files()),
                         (groups, failure) -> failure == null ? new Listed(groups) : new NotListed(failure));
         return this;
     }
@@ -135,9 +136,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         if (!isReading) {
             isReading = true;
             final Set<String> requests = desk.requests();
-            final Set<String> serving = node.services().registry().status().stream()
-                    .filter(ReplicaRegistry.Status::isServing)
-                    .map(ReplicaRegistry.Status::group)
+            final Set<String> serving = NodeServices.of(node).registry().status().stream()
+                    .filter(Replicas.Status::isServing)
+                    .map(Replicas.Status::group)
                     .collect(Collectors.toSet());
             desk.open()
                     .forEach((group, kept) -> review(group, kept, requests.contains(group), serving.contains(group)));
@@ -172,7 +173,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     }
 
     private Behavior<Command> onSeen(final Seen seen) {
-        if (node.services().users().isLeaving()) {
+        if (NodeServices.of(node).users().isLeaving()) {
             // The actor stays, and with it its membership among the keepers.
             return this;
         }
@@ -182,7 +183,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             REPLICA.info("{}: closed, because it is empty and unused, and only keepers have it open", group);
             close(group);
         }
-        final boolean knowsSizes = node.services()
+        final boolean knowsSizes = NodeServices.of(node)
                 .budget()
                 .hasHeard(Keeping.nodesIn(StateBudget.GROUP, seen.directory).minus(NodeSet.of(node.self())));
         final Map<String, String> refused = new TreeMap<>();
@@ -217,7 +218,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     /** Returns why the state is not opened; empty if it is. */
     private Optional<String> open(final String group) {
         final Optional<String> refusal =
-                node.services().budget().refusalToHold(group, desk.open().keySet());
+                NodeServices.of(node).budget().refusalToHold(group, desk.open().keySet());
         if (refusal.isPresent()) {
             return refusal;
         }

@@ -9,15 +9,15 @@ import io.totemic.TotemicNode;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.queue.ProxyQueue;
 import io.totemic.queue.QueueSettings;
+import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.spi.Keeping;
-import io.totemic.topic.ProxyTopic;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TopicSettings;
+import io.totemic.topic.TopicStore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -37,8 +37,8 @@ record KeptType<T>(
 
     private static final List<KeptType<?>> ALL = List.of(
             new KeptType<>("totemic.map/", KeptType::openMap, ReplicatedMap::isClosed, ReplicatedMap::close),
-            new KeptType<>(ProxyQueue.GROUP_PREFIX, KeptType::openQueue, WorkQueue::isClosed, WorkQueue::close),
-            new KeptType<>(ProxyTopic.GROUP_PREFIX, KeptType::openTopic, Topic::isClosed, Topic::close),
+            new KeptType<>(QueueStore.KIND.prefix(), KeptType::openQueue, WorkQueue::isClosed, WorkQueue::close),
+            new KeptType<>(TopicStore.KIND.prefix(), KeptType::openTopic, Topic::isClosed, Topic::close),
             new KeptType<Locks>(LOCKS, Locks::open, Locks::isClosed, Locks::close));
 
     /** A state that the keeper has opened. */

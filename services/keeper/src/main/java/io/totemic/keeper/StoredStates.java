@@ -5,7 +5,7 @@
 package io.totemic.keeper;
 
 import io.totemic.log.NodeLoggers;
-import io.totemic.replicated.core.StateLabel;
+import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.storage.RecordFiles;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ package io.totemic.keeper;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.budget.StateBudget;
+import io.totemic.memory.StateBudget;
 import io.totemic.spi.Keeping;
 import java.time.Duration;
 import java.util.Set;

@@ -7,6 +7,7 @@ package io.totemic.singleton;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.lock.DistributedLock;
+import io.totemic.lock.engine.LockType;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.Place;
@@ -24,6 +25,7 @@ import io.totemic.singleton.SingletonSignal.LockReceived;
 import io.totemic.singleton.SingletonSignal.NodeLeaving;
 import io.totemic.singleton.core.Instance;
 import io.totemic.singleton.core.InstanceEffect;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -86,7 +88,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         this.lock.tell(new DistributedLock.Acquire(owner));
         final ActorRef<Command<M>> self = context.getSelf();
         final Runnable leave = () -> self.tell(new NodeLeaving<>());
-        user = node.services().users().add(leave, leave);
+        user = NodeServices.of(node).users().add(leave, leave);
     }
 
     @Override
@@ -100,7 +102,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
 
     private Behavior<Command<M>> onEnd() {
         getContext().unwatch(lock);
-        lock.tell(DistributedLock.stopAfter(Optional.ofNullable(instance)));
+        lock.tell(LockType.stopAfter(Optional.ofNullable(instance)));
         user.close();
         return this;
     }

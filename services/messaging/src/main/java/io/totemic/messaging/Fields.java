@@ -7,7 +7,7 @@ package io.totemic.messaging;
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.annotation.InternalApi;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -7,14 +7,16 @@ package io.totemic.roles;
 import io.totemic.TotemicNode;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.lock.Locks;
-import io.totemic.lock.WatchedTable;
+import io.totemic.lock.engine.LockType;
+import io.totemic.lock.engine.TableCalls;
 import io.totemic.log.NodeLoggers;
+import io.totemic.spi.OpenState;
 import java.util.SortedSet;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 
 /** What {@link Roles} shares with its actor. Safe from any thread. */
-final class OpenRoles {
+final class OpenRoles implements OpenState {
 
     static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the roles are closed");
     static final Logger LOG = NodeLoggers.get("totemic.LOCK");
@@ -24,10 +26,10 @@ final class OpenRoles {
     final SortedSet<String> workloads;
     final Redundancy redundancy;
     final ListenerCalls listener;
-    final Locks locks;
+    final TableCalls locks;
     final PendingCalls calls = new PendingCalls();
 
-    volatile WatchedTable.Snapshot table = WatchedTable.Snapshot.UNKNOWN;
+    volatile TableCalls.Snapshot table = TableCalls.Snapshot.UNKNOWN;
 
     OpenRoles(
             final TotemicNode node,
@@ -40,6 +42,16 @@ final class OpenRoles {
         this.workloads = workloads;
         this.redundancy = redundancy;
         this.listener = listener;
-        locks = Locks.open(node, group);
+        locks = new LockType().open(node, group);
+    }
+
+    @Override
+    public boolean isClosed() {
+        return calls.isRefusing();
+    }
+
+    @Override
+    public CompletionStage<?> whenStopped() {
+        return calls.whenStopped();
     }
 }

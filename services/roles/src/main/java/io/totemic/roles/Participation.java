@@ -8,7 +8,7 @@ import io.totemic.Group;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable;
-import io.totemic.lock.WatchedTable;
+import io.totemic.lock.engine.TableCalls;
 import io.totemic.protocol.Effects;
 import io.totemic.roles.core.Beat;
 import io.totemic.roles.core.Duties;
@@ -29,7 +29,7 @@ final class Participation {
 
     private final OpenRoles open;
     private final ActorRef<RolesSignal> actor;
-    private final WatchedTable table;
+    private final TableCalls table;
     private final Effects<DutyEffect> effects = new Effects<>();
     private final Duties duties;
     private final PlanningGroup group;
@@ -49,7 +49,7 @@ final class Participation {
                 open.redundancy.listenerTimeout().toMillis(),
                 effects);
         group = new PlanningGroup(open, joined, duties, () -> actor.tell(new RolesSignal.Sent()));
-        table = new WatchedTable(open.locks);
+        table = open.locks;
         table.watch(snapshot -> {
             open.table = snapshot;
             if (!isTableNew.getAndSet(true)) {
@@ -63,7 +63,7 @@ final class Participation {
         if (signal instanceof RolesSignal.TableChanged) {
             isTableNew.set(false);
             queues = Optional.of(open.table)
-                    .filter(WatchedTable.Snapshot::isInForce)
+                    .filter(TableCalls.Snapshot::isInForce)
                     .map(now -> new Queues(now.state(), now.place()));
             duties.onQueues(queues);
         } else if (signal instanceof RolesSignal.LockChanged changed && requests.containsKey(changed.workload())) {

@@ -13,6 +13,7 @@ import io.totemic.roles.core.Planner;
 import io.totemic.roles.core.Queues;
 import io.totemic.roles.core.RoleCodec;
 import io.totemic.roles.core.RoleMessage;
+import io.totemic.spi.NodeServices;
 import java.util.Optional;
 
 /**
@@ -122,8 +123,8 @@ final class PlanningGroup {
             isOfferDue = false;
             return Optional.of(offer);
         }
-        return queues.flatMap(now ->
-                planner.next(now, open.node.services().primaryRule().votes().keySet()));
+        return queues.flatMap(now -> planner.next(
+                now, NodeServices.of(open.node).primaryRule().votes().keySet()));
     }
 
     private void send(final byte[] payload) {

@@ -6,14 +6,15 @@ package io.totemic.roles;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.calls.OpenStates;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.inspection.Content;
-import io.totemic.lock.WatchedTable;
+import io.totemic.lock.engine.TableCalls;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.roles.core.Queues;
 import io.totemic.roles.core.Seat;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenStates;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
@@ -146,20 +147,18 @@ public final class Roles implements AutoCloseable {
         final SortedSet<String> names = checked(workloads);
         Objects.requireNonNull(redundancy, "redundancy");
         final ListenerCalls calls = new ListenerCalls(group, Objects.requireNonNull(listener, "listener"), executor);
-        final OpenStates states = node.services().resources().openStates();
+        final OpenStates states = NodeServices.of(node).openStates();
         synchronized (Roles.class) {
             if (find(states, name).isPresent()) {
                 throw new IllegalStateException(
                         "the roles " + name + " are open on this node already: close them first");
             }
-            final Roles roles = new Roles(new OpenRoles(node, group, names, redundancy, calls));
-            states.add(group, roles, roles.open.calls.whenStopped());
-            return roles;
+            return new Roles(states.open(group, false, () -> new OpenRoles(node, group, names, redundancy, calls)));
         }
     }
 
-    private static Optional<Roles> find(final OpenStates states, final String name) {
-        return states.find(PREFIX + name, Roles.class, Roles::isClosed);
+    private static Optional<OpenRoles> find(final OpenStates states, final String name) {
+        return states.find(PREFIX + name, OpenRoles.class);
     }
 
     /** What operators see of the roles of this name, given the locks of their table. A keeper has only the table. */
@@ -172,7 +171,7 @@ public final class Roles implements AutoCloseable {
                         seat,
                         Stream.concat(lock.holders().stream(), lock.waiters().stream())
                                 .toList())));
-        return ownersOf(find(states, name).map(Roles::workloads).orElseGet(TreeSet::new), queues);
+        return ownersOf(find(states, name).map(open -> open.workloads).orElseGet(TreeSet::new), queues);
     }
 
     private static SortedSet<String> checked(final Collection<String> workloads) {
@@ -222,7 +221,7 @@ public final class Roles implements AutoCloseable {
      * workload has owners while this node lacks quorum or is closed. Not for exclusion.
      */
     public SortedMap<String, Owners> owners() {
-        final WatchedTable.Snapshot table = isClosed() ? WatchedTable.Snapshot.UNKNOWN : open.table;
+        final TableCalls.Snapshot table = isClosed() ? TableCalls.Snapshot.UNKNOWN : open.table;
         return ownersOf(open.workloads, new Queues(table.state(), table.place()).all());
     }
 
@@ -271,6 +270,9 @@ public final class Roles implements AutoCloseable {
      */
     public CompletionStage<Done> closeAsync() {
         close();
-        return open.calls.whenStopped().thenCompose(released -> open.locks.closeAsync());
+        return open.calls.whenStopped().thenCompose(released -> {
+            open.locks.close();
+            return open.locks.whenStopped();
+        });
     }
 }

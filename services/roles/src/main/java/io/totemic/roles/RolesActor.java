@@ -10,6 +10,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.roles.core.Beat;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +51,7 @@ final class RolesActor extends AbstractBehavior<RolesSignal> {
         drains = new Drains(open.redundancy.listenerTimeout());
         final ActorRef<RolesSignal> self = context.getSelf();
         final Runnable end = () -> self.tell(new RolesSignal.End(ServiceEnd.NODE_ENDED));
-        user = open.node.services().users().add(end, end);
+        user = NodeServices.of(open.node).users().add(end, end);
     }
 
     @Override
@@ -108,7 +109,7 @@ final class RolesActor extends AbstractBehavior<RolesSignal> {
         isEnding = true;
         if (open.calls.refuse(reason)
                 && reason.kind() == ServiceEnd.Kind.FAILED
-                && !open.node.services().users().isLeaving()) {
+                && !NodeServices.of(open.node).users().isLeaving()) {
             OpenRoles.LOG.error("{}: this node takes no more roles: {}", open.group, reason.explanation());
         }
         timers.startSingleTimer(

@@ -36,6 +36,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -78,7 +79,7 @@ final class MembersActor extends AbstractBehavior<Command> {
         receipts = new Receipts(context, Receipt::new);
         subscribers = Subscribers.ofStates(receipts);
         final ActorRef<Command> own = context.getSelf();
-        user = node.services().users().onEnd(() -> own.tell(new Ended(ServiceEnd.NODE_ENDED)));
+        user = NodeServices.of(node).users().onEnd(() -> own.tell(new Ended(ServiceEnd.NODE_ENDED)));
         context.pipeToSelf(node.view(), (view, failure) -> {
             if (failure != null) {
                 return new Ended(ServiceEnd.Kind.FAILED.because("the node has not started: " + failure.getMessage()));

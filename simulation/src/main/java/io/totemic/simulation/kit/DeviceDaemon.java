@@ -6,6 +6,7 @@ package io.totemic.simulation.kit;
 
 import io.totemic.TotemicNode;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -39,7 +40,7 @@ final class DeviceDaemon {
         this.node = node;
         this.server = server;
         answers = context.messageAdapter(VoteQuorum.DeviceAnswer.class, Answered::new);
-        node.services()
+        NodeServices.of(node)
                 .tellQuorum(new VoteQuorum.SubscribeToRings(
                         context.messageAdapter(VoteQuorum.RingBegun.class, Begun::new)));
     }
@@ -70,14 +71,14 @@ final class DeviceDaemon {
     private void call() {
         if (!isRegistered) {
             isCalling = true;
-            node.services().tellQuorum(new VoteQuorum.RegisterDevice(NAME, answers));
+            NodeServices.of(node).tellQuorum(new VoteQuorum.RegisterDevice(NAME, answers));
             return;
         }
         final SimulatedQuorumDevice.Vote vote = server.voteFor(node.self(), ring, isCasting);
         if (vote != SimulatedQuorumDevice.Vote.WAIT || isCasting) {
             isCalling = true;
             isCasting = vote != SimulatedQuorumDevice.Vote.WITHHOLD;
-            node.services().tellQuorum(new VoteQuorum.PollDevice(NAME, isCasting, ring.ringId(), answers));
+            NodeServices.of(node).tellQuorum(new VoteQuorum.PollDevice(NAME, isCasting, ring.ringId(), answers));
         }
     }
 }

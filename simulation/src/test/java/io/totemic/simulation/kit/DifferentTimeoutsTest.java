@@ -9,6 +9,7 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.FaultProfile;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +58,7 @@ final class DifferentTimeoutsTest {
         if (cluster.random().nextInt(3) > 0) {
             final int tokenMs = TOKENS_MS.get(cluster.random().nextInt(TOKENS_MS.size()));
             cluster.await(
-                    cluster.totemic(node).services().reconfigure(ReconfigureTest.config(tokenMs, cluster.all())),
+                    NodeServices.of(cluster.totemic(node)).reconfigure(ReconfigureTest.config(tokenMs, cluster.all())),
                     Duration.ofSeconds(1));
         }
     }

@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 
@@ -153,12 +154,12 @@ final class ReconfigureTest {
 
     private static void reconfigure(final SimulatedCluster cluster, final ClusterConfig next, final int... nodes) {
         for (final int node : nodes) {
-            cluster.await(cluster.totemic(node).services().reconfigure(next), SHORT);
+            cluster.await(NodeServices.of(cluster.totemic(node)).reconfigure(next), SHORT);
         }
     }
 
     private static NodeSettings settings(final SimulatedCluster cluster, final int node) {
-        return cluster.await(cluster.totemic(node).services().settings(), SHORT);
+        return cluster.await(NodeServices.of(cluster.totemic(node)).settings(), SHORT);
     }
 
     static ClusterConfig config(final int tokenMs, final NodeSet nodes) {

@@ -17,6 +17,7 @@ import io.totemic.protocol.codec.FrameFault;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 
@@ -33,7 +34,7 @@ final class TurningEncryptionOnTest {
         ReloadResult result;
         do {
             // A simulated disk sometimes hangs for longer than the members wait.
-            result = cluster.await(cluster.totemic(1).services().reload(), LONG);
+            result = cluster.await(NodeServices.of(cluster.totemic(1)).reload(), LONG);
         } while (result instanceof ReloadResult.TryAgain);
         return result;
     }

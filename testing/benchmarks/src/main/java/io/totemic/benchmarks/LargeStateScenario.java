@@ -7,6 +7,7 @@ package io.totemic.benchmarks;
 import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.benchmarks.harness.LoopbackNodes;
+import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Histograms;
@@ -179,7 +180,7 @@ abstract class LargeStateScenario extends Scenario {
         final long tookMs = TimeUnit.NANOSECONDS.toMillis(
                 answeredNs.orTimeout(CHANGE_LIMIT_S, TimeUnit.SECONDS).join() - joinedNs);
         final Replicas replicas = Totemic.get(systems.get(NODES)).replicas();
-        final ReplicaRegistry.CaughtUp received = replicas.resources()
+        final ReplicaRegistry.CaughtUp received = NodeResources.of(replicas)
                 .registry()
                 .lastCatchUp(replicas.status().get(0).group())
                 .orElseThrow();

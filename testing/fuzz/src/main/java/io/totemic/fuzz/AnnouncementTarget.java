@@ -4,8 +4,8 @@
  */
 package io.totemic.fuzz;
 
-import io.totemic.budget.core.Announcement;
-import io.totemic.budget.core.Ledger;
+import io.totemic.memory.core.Announcement;
+import io.totemic.memory.core.Ledger;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.util.Arrays;

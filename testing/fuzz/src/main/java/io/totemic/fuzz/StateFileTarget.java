@@ -6,8 +6,8 @@ package io.totemic.fuzz;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.replicated.core.LogEntry;
-import io.totemic.replicated.core.Version;
+import io.totemic.replicated.engine.core.LogEntry;
+import io.totemic.replicated.engine.core.Version;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
 import java.io.IOException;

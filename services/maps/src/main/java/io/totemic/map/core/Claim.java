@@ -4,6 +4,7 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Bytes;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 

@@ -4,6 +4,8 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Stored;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Comparator;

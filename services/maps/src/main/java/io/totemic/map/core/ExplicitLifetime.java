@@ -4,6 +4,9 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Stored;
+
 /** The fallback for replicas that cannot keep a TTL: a write states the time that its entry has left, rounded up. */
 public final class ExplicitLifetime {
 

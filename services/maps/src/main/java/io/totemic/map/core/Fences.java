@@ -4,6 +4,8 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Fence;
 import io.totemic.protocol.Invariants;
 import io.totemic.replicated.Place;
 import org.pcollections.TreePMap;

@@ -4,6 +4,8 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Fence;
 import java.util.List;
 
 /** A command of the replicated state machine. */

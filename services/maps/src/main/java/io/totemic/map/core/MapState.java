@@ -4,13 +4,21 @@
  */
 package io.totemic.map.core;
 
-import io.totemic.budget.core.Padding;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.Fence;
+import io.totemic.map.data.MapContent;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Spellings;
+import io.totemic.map.data.Stored;
+import io.totemic.memory.core.Padding;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.Starts;
-import io.totemic.replicated.core.Timed;
+import io.totemic.replicated.engine.core.Starts;
+import io.totemic.replicated.engine.core.Timed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +37,7 @@ import org.pcollections.TreePSet;
  * <p>An entry that is to live for n ticks is removed by the tick n + 1 after the one in which it was written. Replicas
  * propose ticks at such a {@code Pace} that it lives for at least n periods.
  */
-public final class MapState implements Timed {
+public final class MapState implements MapContent, Timed {
 
     /** A map without entries, before the first tick. */
     public static final MapState EMPTY = new MapState(
@@ -41,12 +49,6 @@ public final class MapState implements Timed {
             0,
             Fences.NONE,
             Notes.of(Spellings.NONE));
-
-    /**
-     * What an entry counts beside its key and value: about the memory that it needs. All builds must have the same
-     * number, because it decides whether a map is full.
-     */
-    public static final int ENTRY_BYTES = 200;
 
     /** What an entry with a lifetime needs more, for its place in an index. */
     private static final int LIFETIME_BYTES = 80;
@@ -144,11 +146,13 @@ public final class MapState implements Timed {
     }
 
     /** The entries in the order of their keys. Cannot be modified. */
+    @Override
     public SortedMap<Bytes, Stored> entries() {
         return entries;
     }
 
     /** Size of the map: keys, values, and a constant for each entry and each fence. */
+    @Override
     public long bytes() {
         return bytes + fences.bytes();
     }
@@ -183,7 +187,11 @@ public final class MapState implements Timed {
      * The keys whose entries have changed since {@code earlier}, an earlier state of the same replica; empty if that
      * was too many changes ago.
      */
-    public Optional<SortedSet<Bytes>> changedSince(final MapState earlier) {
+    @Override
+    public Optional<SortedSet<Bytes>> changedSince(final MapContent before) {
+        if (!(before instanceof MapState earlier)) {
+            return Optional.empty();
+        }
         final long changes = notes.recent().count() - earlier.notes.recent().count();
         return notes.recent()
                 .since(earlier.notes.recent())
@@ -209,6 +217,7 @@ public final class MapState implements Timed {
     }
 
     /** The keys that have another spelling; none unless {@link #indexedBy} was called. */
+    @Override
     public Spellings spellings() {
         return notes.spellings();
     }

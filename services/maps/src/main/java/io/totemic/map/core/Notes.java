@@ -4,9 +4,12 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Spellings;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.Starts;
+import io.totemic.replicated.engine.core.Starts;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Bytes;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.TreeSet;

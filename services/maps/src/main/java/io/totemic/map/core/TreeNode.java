@@ -4,6 +4,7 @@
  */
 package io.totemic.map.core;
 
+import io.totemic.map.data.Stored;
 import java.util.Arrays;
 
 /**

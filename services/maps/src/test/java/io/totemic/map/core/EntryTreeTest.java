@@ -6,6 +6,8 @@ package io.totemic.map.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import java.math.BigInteger;
 import java.util.ArrayList;

@@ -7,6 +7,11 @@ package io.totemic.map.core;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.Fence;
+import io.totemic.map.data.MapResult;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;

@@ -6,7 +6,12 @@ package io.totemic.map.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.budget.core.Padding;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.memory.core.Padding;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;

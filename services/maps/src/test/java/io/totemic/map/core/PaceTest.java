@@ -6,10 +6,13 @@ package io.totemic.map.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.Pace;
+import io.totemic.replicated.engine.core.Pace;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;

@@ -4,7 +4,7 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.budget.core.Padding;
+import io.totemic.memory.core.Padding;
 import io.totemic.protocol.Invariants;
 import java.util.EnumMap;
 import java.util.SortedMap;

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.Place;
 import java.util.Map;
 import java.util.TreeMap;

@@ -4,6 +4,10 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.NewJob;
+import io.totemic.queue.data.RetryPolicy;
 import java.util.List;
 
 /** What the replicas of a queue apply in one order. */

@@ -4,8 +4,8 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.replicated.core.Starts;
-import io.totemic.replicated.core.Timed;
+import io.totemic.replicated.engine.core.Starts;
+import io.totemic.replicated.engine.core.Timed;
 
 /**
  * The replicated state of a work queue. {@link Transition} has its rules.

@@ -4,6 +4,8 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import java.util.Comparator;
 import org.pcollections.TreePMap;

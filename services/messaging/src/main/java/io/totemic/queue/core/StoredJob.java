@@ -4,7 +4,8 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
+import io.totemic.queue.data.JobClaim;
 import io.totemic.replicated.Place;
 import java.util.Comparator;
 

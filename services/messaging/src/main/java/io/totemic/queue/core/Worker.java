@@ -6,6 +6,9 @@ package io.totemic.queue.core;
 
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.RetryPolicy;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -4,9 +4,12 @@
  */
 package io.totemic.topic.core;
 
-import io.totemic.budget.core.Padding;
+import io.totemic.memory.core.Padding;
 import io.totemic.protocol.Invariants;
 import io.totemic.replicated.Place;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.Retention;
+import io.totemic.topic.data.StoredEvent;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

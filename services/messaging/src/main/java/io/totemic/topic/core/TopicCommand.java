@@ -4,8 +4,9 @@
  */
 package io.totemic.topic.core;
 
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
+import io.totemic.topic.data.Retention;
 
 /** What is sent to the replicas of a topic. */
 public sealed interface TopicCommand {

@@ -4,9 +4,15 @@
  */
 package io.totemic.topic.core;
 
+import io.totemic.map.data.Bytes;
 import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.Timed;
+import io.totemic.replicated.engine.core.Timed;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.Retention;
+import io.totemic.topic.data.StoredEvent;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -21,6 +27,14 @@ import org.pcollections.TreePMap;
 public record TopicState(
         EventLog log, Optional<Retention> configured, long tick, Place agreedAt, Place last, Place confirmed)
         implements Timed {
+
+    private static final int PAGE_EVENTS_MAX = 1_024;
+
+    private static final int PAGE_BYTES_MAX = 256 * 1024;
+
+    /** Bounds the time of a read whose prefix matches little. */
+    private static final int SCANNED_MAX = 4_096;
+
     public static final TopicState EMPTY = new TopicState(
             EventLog.after(Place.NONE, 0, TreePMap.empty()), Optional.empty(), 0, Place.NONE, Place.NONE, Place.NONE);
 
@@ -133,5 +147,34 @@ public record TopicState(
         return last.life() < first.life() && start.compareTo(first) < 0
                 ? log.movedBehind(new Break(start, confirmed, first))
                 : log.brokenAt(first);
+    }
+
+    /** The state must be the latest of all if it {@link #isBehind} that place. */
+    public Page page(final Place after, final Bytes prefix) {
+
+        final Place start = isBehind(after) ? log.floor() : log.skipGap(after);
+
+        final List<StoredEvent> found = new ArrayList<>();
+        Place reached = start;
+        long bytes = 0;
+        for (int scanned = 0;
+                scanned < SCANNED_MAX && found.size() < PAGE_EVENTS_MAX && bytes < PAGE_BYTES_MAX;
+                scanned++) {
+            final Optional<StoredEvent> event = log.following(reached);
+            if (event.isEmpty()) {
+                break;
+            }
+            reached = event.get().place();
+            if (event.get().hasPrefix(prefix)) {
+                found.add(event.get());
+                bytes += event.get().bytes();
+            }
+        }
+        return new Page(
+                after,
+                start.equals(after) ? Optional.empty() : Optional.of(Page.justAfter(start)),
+                found,
+                reached,
+                reached.compareTo(log.end()) < 0);
     }
 }

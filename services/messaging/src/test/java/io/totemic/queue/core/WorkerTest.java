@@ -6,9 +6,13 @@ package io.totemic.queue.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.NewJob;
+import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

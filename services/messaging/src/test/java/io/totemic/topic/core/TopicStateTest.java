@@ -6,8 +6,11 @@ package io.totemic.topic.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.Retention;
+import io.totemic.topic.data.StoredEvent;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -33,7 +36,7 @@ final class TopicStateTest {
     }
 
     private List<String> read(final Place after, final String prefix) {
-        final Page page = Page.of(state, after, StoredEvent.keyOf(prefix));
+        final Page page = state.page(after, StoredEvent.keyOf(prefix));
         final List<String> told = new ArrayList<>();
         page.missedBefore().ifPresent(before -> told.add("gap"));
         page.events().forEach(event -> told.add(StoredEvent.textOf(event.key())));
@@ -89,7 +92,7 @@ final class TopicStateTest {
     void shouldPageThroughManyEventsThatDoNotMatch() {
         publish(Collections.nCopies(10_000, "a").toArray(String[]::new));
         publish("bb");
-        assertThat(Page.of(state, ORIGIN, StoredEvent.keyOf("bb")).events()).isEmpty();
+        assertThat(state.page(ORIGIN, StoredEvent.keyOf("bb")).events()).isEmpty();
         assertThat(read(ORIGIN, "bb")).containsExactly("bb");
         assertThat(read(ORIGIN, "")).hasSize(10_001);
     }
@@ -118,7 +121,7 @@ final class TopicStateTest {
         assertThat(read(confirmed, "")).containsExactly("gap", "b", "c", "d");
         assertThat(read(new Place(8, 99), "")).containsExactly("c", "d");
         assertThat(read(Page.justAfter(confirmed), "")).containsExactly("gap", "d");
-        assertThat(Page.of(state, new Place(4, 50), NOTHING).missedBefore()).contains(state.last());
+        assertThat(state.page(new Place(4, 50), NOTHING).missedBefore()).contains(state.last());
     }
 
     @Test

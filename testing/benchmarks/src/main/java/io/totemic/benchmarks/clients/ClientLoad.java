@@ -6,7 +6,7 @@ package io.totemic.benchmarks.clients;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.totemic.calls.Deadline;
+import io.totemic.async.Deadline;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import io.etcd.jetcd.op.Cmp;
 import io.etcd.jetcd.op.CmpTarget;
 import io.etcd.jetcd.op.Op;
 import io.etcd.jetcd.options.PutOption;
-import io.totemic.calls.Deadline;
+import io.totemic.async.Deadline;
 import io.totemic.systemtests.clients.Credentials;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.File;

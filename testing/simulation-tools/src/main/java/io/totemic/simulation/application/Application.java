@@ -8,6 +8,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,7 +48,7 @@ final class Application {
         stage.cluster().openOnEach(node -> {
             stage.hosts().onStarted(node.self());
             if (setup.hasSmallBudget()) {
-                node.services().budget().limitTo(Setup.SMALL_BUDGET_BYTES);
+                NodeServices.of(node).budget().limitTo(Setup.SMALL_BUDGET_BYTES);
             }
             if (!setup.keepers().contains(node.self())) {
                 add(new NodeInstance(node, stage.hosts(), mapSettings, stage.findings()));

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.protocol.Symptom;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
 import java.time.Duration;
 
 /** Demands that the healthy nodes name a sick node in time, and never name a healthy one. */

@@ -9,7 +9,7 @@ import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;

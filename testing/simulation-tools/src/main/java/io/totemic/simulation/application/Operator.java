@@ -12,6 +12,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.SickNode;
 import io.totemic.simulation.NodeView;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ final class Operator {
         }
         if (!view.isQuorate()
                 || !view.members().equals(hosts.nodes())
-                || stage.totemic(node).services().users().isLeaving()) {
+                || NodeServices.of(stage.totemic(node)).users().isLeaving()) {
             return Optional.of(view.toString());
         }
         final QuorumStatus status = stage.resultOf(stage.totemic(node).quorum().status());
@@ -95,7 +96,7 @@ final class Operator {
         final TotemicNode totemic = stage.totemic(node);
         return Stream.concat(
                         stage.resultOf(totemic.view()).membership().sickNodes().stream(),
-                        totemic.services().registry().sickNodes().stream())
+                        NodeServices.of(totemic).registry().sickNodes().stream())
                 .toList();
     }
 
@@ -130,7 +131,7 @@ final class Operator {
     /** Reloads the files as they are. */
     void reloadOn(final NodeId node) {
         final ReloadResult result =
-                repeat(() -> stage.totemic(node).services().reload(), ReloadResult.TryAgain.class::isInstance);
+                repeat(() -> NodeServices.of(stage.totemic(node)).reload(), ReloadResult.TryAgain.class::isInstance);
         stage.findings().check(result instanceof ReloadResult.Made, () -> "Procedure: a reload ends with " + result);
     }
 

@@ -7,8 +7,9 @@ package io.totemic.simulation.application;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.NodeId;
-import io.totemic.replicated.core.StateLabel;
+import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.simulation.SimulatedHost;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FrozenState;
 import java.time.Duration;
@@ -63,7 +64,7 @@ final class Restore implements Episode {
                 // A backup fails while the ring changes.
                 final ReplicaCommand.Exported exported = cast.operator()
                         .repeat(
-                                () -> node.services()
+                                () -> NodeServices.of(node)
                                         .registry()
                                         .export(status.group())
                                         .handle((state, failure) -> Optional.ofNullable(state)),

@@ -6,6 +6,7 @@ package io.totemic.simulation.application;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
@@ -30,7 +31,8 @@ final class Retiming implements Episode {
         final NodeId victim = stage.anyOf(nodes.minus(reloader));
         stage.hosts().extendConsensus(longerBy);
         stage.hosts().distribute(nodes);
-        final CompletionStage<?> reload = stage.totemic(reloader).services().reload();
+        final CompletionStage<?> reload =
+                NodeServices.of(stage.totemic(reloader)).reload();
         stage.runFor(stage.upTo(Hosts.HOP.multipliedBy((long) nodes.size() * ROTATIONS_OF_A_RELOAD)));
         stage.findings().tell("node " + victim + " is killed during a reload of consensus");
         stage.cluster().kill(victim.value());

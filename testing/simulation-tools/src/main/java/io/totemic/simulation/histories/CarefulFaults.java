@@ -10,6 +10,7 @@ import io.totemic.protocol.RingId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -214,7 +215,7 @@ final class CarefulFaults {
                 .filter(each -> !each.equals(node) && isKnowing.test(each))
                 // A node whose hand-over is slow still runs, but will take its state away.
                 .filter(each ->
-                        !cluster.totemic(each.value()).services().users().isLeaving())
+                        !NodeServices.of(cluster.totemic(each.value())).users().isLeaving())
                 .count();
         return left > cluster.all().size() / 2;
     }

@@ -9,6 +9,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -53,8 +54,7 @@ final class CatchUps {
 
     void onServing(final NodeId node) {
         if (cluster.view(node.value()).isUp()) {
-            cluster.totemic(node.value())
-                    .services()
+            NodeServices.of(cluster.totemic(node.value()))
                     .registry()
                     .lastCatchUp(group)
                     .filter(counted::add)

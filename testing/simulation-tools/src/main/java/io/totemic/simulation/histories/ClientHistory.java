@@ -7,7 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Limits;
 import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.protocol.NodeId;

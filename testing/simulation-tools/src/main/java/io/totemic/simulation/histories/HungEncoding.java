@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.TotemicNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +24,8 @@ final class HungEncoding {
     void prepare(final TotemicNode node) {
         if (node.self().value() == 1) {
             final Executor threads =
-                    node.services().resources().snapshotThreads().orElseThrow();
-            node.services().resources().snapshotThreads(task -> {
+                    NodeServices.of(node).resources().snapshotThreads().orElseThrow();
+            NodeServices.of(node).resources().snapshotThreads(task -> {
                 if (isHanging) {
                     waiting.add(() -> threads.execute(task));
                 } else {

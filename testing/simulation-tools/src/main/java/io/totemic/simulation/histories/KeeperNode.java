@@ -4,12 +4,13 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.inspection.Content;
 import io.totemic.keeper.Keeper;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.spi.ReplicaRegistry;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -44,8 +45,8 @@ final class KeeperNode {
     }
 
     private static Optional<Content.Entries> served(final TotemicNode node, final String map) {
-        final ReplicaRegistry.Status serving = new ReplicaRegistry.Status("totemic.map/" + map, true, "");
-        return node.services().registry().inspect().stream()
+        final Replicas.Status serving = new Replicas.Status("totemic.map/" + map, true, "");
+        return NodeServices.of(node).registry().inspect().stream()
                 .filter(replica -> replica.status().equals(serving))
                 .findFirst()
                 .map(replica -> (Content.Entries) replica.content());

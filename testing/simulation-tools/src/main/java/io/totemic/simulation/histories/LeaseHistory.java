@@ -15,6 +15,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Scenario;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -189,8 +190,7 @@ final class LeaseHistory implements History {
 
     private void reload(final NodeId node) {
         prepare(node);
-        cluster.totemic(node.value())
-                .services()
+        NodeServices.of(cluster.totemic(node.value()))
                 .reconfigure(cluster.host(node.value()).config());
     }
 

@@ -12,6 +12,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Identity;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.LivesFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
@@ -148,8 +149,7 @@ final class Operator {
                 restartIfTold();
                 reloaded = cluster.now();
                 reloader = anyOf(cluster.up().asList()).value();
-                reload = cluster.totemic(reloader)
-                        .services()
+                reload = NodeServices.of(cluster.totemic(reloader))
                         .reload()
                         .exceptionally(ended -> new ReloadResult.TryAgain(ended.getMessage()))
                         .toCompletableFuture();

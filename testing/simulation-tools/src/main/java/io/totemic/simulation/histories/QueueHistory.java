@@ -20,6 +20,7 @@ import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.WallClocks;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -309,8 +310,7 @@ final class QueueHistory implements History {
                 "no node is leaving",
                 () -> cluster.all().asList().stream()
                         .allMatch(node -> cluster.view(node.value()).isUp()
-                                && !cluster.totemic(node.value())
-                                        .services()
+                                && !NodeServices.of(cluster.totemic(node.value()))
                                         .users()
                                         .isLeaving()),
                 LAST);

@@ -18,6 +18,7 @@ import io.totemic.simulation.histories.Replacement.Options;
 import io.totemic.simulation.histories.Replacement.Tool;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulatedQuorumDevice;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -128,8 +129,8 @@ final class ReplacementHistory implements History {
         disconnect(plan.survivors());
         runFor(SETTLED);
         distribute(plan.lost());
-        final ReloadResult result =
-                cluster.await(cluster.totemic(plan.lost().get(0)).services().reload(), LIMIT);
+        final ReloadResult result = cluster.await(
+                NodeServices.of(cluster.totemic(plan.lost().get(0))).reload(), LIMIT);
         check(result instanceof ReloadResult.Refused, "Quorum: the lost nodes may give up the others");
         final ClusterConfig old = configOf(plan.before());
         plan.lost().forEach(node -> cluster.host(node).edit(old));
@@ -157,10 +158,11 @@ final class ReplacementHistory implements History {
     private void reload(final List<Integer> nodes) {
         distribute(nodes);
         final int first = plan.survivors().get(0);
-        ReloadResult result = cluster.await(cluster.totemic(first).services().reload(), LIMIT);
+        ReloadResult result =
+                cluster.await(NodeServices.of(cluster.totemic(first)).reload(), LIMIT);
         if (result instanceof ReloadResult.Refused) {
             giveUp(commandIn(result.toString()));
-            result = cluster.await(cluster.totemic(first).services().reload(), LIMIT);
+            result = cluster.await(NodeServices.of(cluster.totemic(first)).reload(), LIMIT);
         }
         check(result instanceof ReloadResult.Made, "Command: the reload ends with " + result);
     }

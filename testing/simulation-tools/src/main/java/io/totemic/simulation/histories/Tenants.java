@@ -16,6 +16,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -197,7 +198,7 @@ final class Tenants {
                     : ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
             table = isKeeper ? null : context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
-            totemic.services()
+            NodeServices.of(totemic)
                     .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
                             VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status()))));
             if (isKeeper) {

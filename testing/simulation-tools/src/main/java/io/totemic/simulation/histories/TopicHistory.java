@@ -15,10 +15,10 @@ import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.topic.From;
-import io.totemic.topic.ProxyTopic;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
-import io.totemic.topic.core.Retention;
+import io.totemic.topic.TopicStore;
+import io.totemic.topic.data.Retention;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -214,7 +214,7 @@ final class TopicHistory implements History {
         return cluster.totemic(node.value())
                 .replicas()
                 .status()
-                .contains(new Replicas.Status(ProxyTopic.GROUP_PREFIX + NAME, true, ""));
+                .contains(new Replicas.Status(TopicStore.KIND.groupOf(NAME), true, ""));
     }
 
     private void injectFault(final SimulatedClient client) {

@@ -8,7 +8,7 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
-import io.totemic.topic.core.Retention;
+import io.totemic.topic.data.Retention;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -9,6 +9,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -88,7 +89,7 @@ final class TransferFaults {
 
     private boolean isServing(final NodeId node) {
         final List<SickNode> sick =
-                cluster.totemic(node.value()).services().registry().sickNodes();
+                NodeServices.of(cluster.totemic(node.value())).registry().sickNodes();
         if (!sick.isEmpty()) {
             throw cluster.failure("a long transfer is no sickness, but node " + node + " names " + sick, null);
         }

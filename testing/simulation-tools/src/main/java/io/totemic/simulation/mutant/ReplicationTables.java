@@ -16,7 +16,7 @@ import java.util.Optional;
 final class ReplicationTables {
     static final String MODULE = "services/replication";
 
-    private static final String PLAYER = "io.totemic.replicated.core.TableFile";
+    private static final String PLAYER = "io.totemic.replicated.engine.core.TableFile";
 
     private static final String MISMATCH = "mismatch: ";
 

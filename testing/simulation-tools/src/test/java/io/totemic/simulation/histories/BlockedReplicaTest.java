@@ -17,6 +17,7 @@ import io.totemic.protocol.Symptom;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +59,7 @@ final class BlockedReplicaTest {
     }
 
     private List<SickNode> sickOn(final int node) {
-        return cluster.totemic(node).services().registry().sickNodes();
+        return NodeServices.of(cluster.totemic(node)).registry().sickNodes();
     }
 
     private String valueOn(final int node) {
@@ -125,8 +126,7 @@ final class BlockedReplicaTest {
             cluster.blockReplicas(3).kill(2).runFor(A_WHILE);
 
             assertThat(sickOn(1)).containsExactly(blocked(3));
-            assertThat(cluster.totemic(1)
-                            .services()
+            assertThat(NodeServices.of(cluster.totemic(1))
                             .registry()
                             .reasonOf("totemic.map/orders")
                             .orElseThrow())
@@ -174,7 +174,7 @@ final class BlockedReplicaTest {
     @Test
     void shouldHaveAnotherNodeSendTheStateIfACodecBlocks() {
         check(3, IN_MEMORY, () -> {
-            cluster.totemic(1).services().resources().snapshotThreads(neverRun -> {});
+            NodeServices.of(cluster.totemic(1)).resources().snapshotThreads(neverRun -> {});
             final ReplicatedMap<String, String> map = ReplicatedMap.open(cluster.totemic(1), "other", IN_MEMORY);
             ReplicatedMap.open(cluster.totemic(2), "other", IN_MEMORY);
             ReplicatedMap.open(cluster.totemic(3), "other", IN_MEMORY);
@@ -205,8 +205,7 @@ final class BlockedReplicaTest {
             }
             cluster.unblockReplicas(3).runFor(A_WHILE);
 
-            assertThat(cluster.totemic(3)
-                            .services()
+            assertThat(NodeServices.of(cluster.totemic(3))
                             .registry()
                             .reasonOf("totemic.map/orders")
                             .orElse("it serves"))

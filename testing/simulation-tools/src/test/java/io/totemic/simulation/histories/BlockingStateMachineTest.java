@@ -20,7 +20,9 @@ import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
+import io.totemic.replicated.engine.ReplicaActors;
 import io.totemic.simulation.junit.LocalCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -72,14 +74,14 @@ final class BlockingStateMachineTest {
 
     private static Answer<Long> add(final ActorRef<Command<Long, Long, Long>> replica, final long amount) {
         final CompletableFuture<Answer<Long>> answer = new CompletableFuture<>();
-        replica.tell(ReplicatedStateMachine.execute(amount, answer::complete));
+        replica.tell(ReplicaActors.execute(amount, answer::complete));
         return answer.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     private boolean allName(final SickNode... sick) {
         return cluster.nodes().stream()
-                .allMatch(
-                        node -> node.totemic().services().registry().sickNodes().equals(List.of(sick)));
+                .allMatch(node ->
+                        NodeServices.of(node.totemic()).registry().sickNodes().equals(List.of(sick)));
     }
 
     @Test

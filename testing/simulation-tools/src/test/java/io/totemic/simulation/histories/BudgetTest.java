@@ -17,6 +17,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +42,7 @@ final class BudgetTest {
     private static void start(final SimulatedCluster cluster, final long... budgets) {
         cluster.start().awaitOneRing();
         for (int node = 1; node <= budgets.length; node++) {
-            cluster.totemic(node).services().budget().limitTo(budgets[node - 1]);
+            NodeServices.of(cluster.totemic(node)).budget().limitTo(budgets[node - 1]);
         }
     }
 
@@ -115,7 +116,7 @@ final class BudgetTest {
                 .runFor(A_WHILE)
                 .start(1)
                 .awaitRing(A_WHILE, 1, 2);
-        cluster.totemic(1).services().budget().limitTo(100 * BUDGET);
+        NodeServices.of(cluster.totemic(1)).budget().limitTo(100 * BUDGET);
 
         open(cluster, 1, "map");
 
@@ -172,7 +173,7 @@ final class BudgetTest {
     void shouldRefuseToOpenMoreMapsThanTheBudgetHolds(final SimulatedCluster cluster) {
         start(cluster, BUDGET);
         final List<Runnable> open = IntStream.range(0, 256)
-                .mapToObj(i -> cluster.totemic(1).services().registry().expect("state " + i))
+                .mapToObj(i -> NodeServices.of(cluster.totemic(1)).registry().expect("state " + i))
                 .toList();
 
         assertThatThrownBy(() -> open(cluster, 1, "one more"))

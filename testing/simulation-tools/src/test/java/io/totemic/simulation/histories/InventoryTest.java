@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.RecordFiles;
 import java.time.Duration;
@@ -50,7 +51,7 @@ final class InventoryTest {
         start(cluster);
 
         final FileInventory inventory =
-                cluster.await(cluster.totemic(3).services().resources().inventory(), SOON);
+                cluster.await(NodeServices.of(cluster.totemic(3)).resources().inventory(), SOON);
 
         assertThat(inventory.files()).containsExactly(Map.entry(ORDERS, SimulatedCluster.nodes(1, 2)));
         assertThat(inventory.silent().isEmpty()).isTrue();
@@ -63,7 +64,7 @@ final class InventoryTest {
         cluster.act(new Action.SlowDisk(NodeId.of(2), Duration.ofMinutes(1).toNanos()));
 
         final CompletableFuture<FileInventory> inventory =
-                cluster.totemic(3).services().resources().inventory();
+                NodeServices.of(cluster.totemic(3)).resources().inventory();
         cluster.runFor(SOON).kill(2).runFor(Duration.ofSeconds(5));
         assertThat(inventory).isNotDone();
         deadlines.forEach(Runnable::run);

@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -190,7 +191,7 @@ final class MapReleasesTest {
         cluster.runFor(SOON).await(map.destroy(), A_WHILE);
 
         assertThat(cluster.await(
-                        cluster.totemic(3).services().resources().files().names(), SOON))
+                        NodeServices.of(cluster.totemic(3)).resources().files().names(), SOON))
                 .isEmpty();
     }
 

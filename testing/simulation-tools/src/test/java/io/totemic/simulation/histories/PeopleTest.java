@@ -13,10 +13,11 @@ import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
-import io.totemic.replicated.core.StateLabel;
+import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
 import io.totemic.totem.reload.core.ReloadResult;
@@ -77,7 +78,8 @@ final class PeopleTest {
 
     private ReloadResult reload(final ClusterFile file) {
         edit(file);
-        return cluster.await(cluster.totemic(file.votes().firstKey()).services().reload(), LIMIT);
+        return cluster.await(
+                NodeServices.of(cluster.totemic(file.votes().firstKey())).reload(), LIMIT);
     }
 
     private void change(final int node, final Consumer<SortedMap<String, byte[]>> change) {
@@ -181,7 +183,7 @@ final class PeopleTest {
         edit(ClusterFile.of("shop", 2, 2, 2));
 
         assertThat(Stream.of(1, 2, 3)
-                        .map(node -> cluster.totemic(node).services().reload())
+                        .map(node -> NodeServices.of(cluster.totemic(node)).reload())
                         .toList())
                 .allSatisfy(result -> assertThat(cluster.await(result, LIMIT)).isInstanceOf(ReloadResult.Made.class));
         cluster.kill(3);

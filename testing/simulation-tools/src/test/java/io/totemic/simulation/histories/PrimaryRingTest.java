@@ -21,6 +21,7 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.singleton.ClusterSingleton;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
@@ -149,8 +150,7 @@ final class PrimaryRingTest {
             start(given);
             cluster.crash(1, 2).start(1).runFor(A_WHILE);
             expectOnlyQuorate(1);
-            cluster.totemic(1)
-                    .services()
+            NodeServices.of(cluster.totemic(1))
                     .reconfigure(config(options + ", nodelist.node = [{ nodeid = 1, ring0_addr = \"127.0.0.1\" }]"));
             cluster.runFor(A_WHILE);
             expectPrimary(1);
@@ -164,8 +164,7 @@ final class PrimaryRingTest {
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
-            cluster.all().forEach(node -> cluster.totemic(node.value())
-                    .services()
+            cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
                     .reconfigure(config(options + ", totem.token = 5000")));
             cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
             final CompletionStage<Attempt> early = new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
@@ -185,8 +184,7 @@ final class PrimaryRingTest {
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
-            cluster.all().forEach(node -> cluster.totemic(node.value())
-                    .services()
+            cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
                     .reconfigure(config(options + ", totem.token = 5000")));
             final CompletionStage<Attempt> waiting =
                     new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));

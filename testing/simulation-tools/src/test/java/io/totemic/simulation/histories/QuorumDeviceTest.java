@@ -15,6 +15,7 @@ import io.totemic.quorum.core.VoteChange;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulatedQuorumDevice;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,7 +66,8 @@ final class QuorumDeviceTest {
 
     private String reload(final int nodes, final String options) {
         edit(nodes, options);
-        return cluster.await(cluster.totemic(1).services().reload(), LIMIT).toString();
+        return cluster.await(NodeServices.of(cluster.totemic(1)).reload(), LIMIT)
+                .toString();
     }
 
     private QuorumStatus status(final int node) {

@@ -10,6 +10,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.simulation.histories.Replacement.Options;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
@@ -69,7 +70,7 @@ final class RestartsInTurnTest {
     }
 
     private static void reload(final SimulatedCluster cluster) {
-        assertThat(cluster.await(cluster.totemic(1).services().reload(), A_WHILE))
+        assertThat(cluster.await(NodeServices.of(cluster.totemic(1)).reload(), A_WHILE))
                 .isInstanceOf(ReloadResult.Made.class);
         // The nodes store the new votes before they count by them.
         cluster.runFor(Duration.ofSeconds(1));

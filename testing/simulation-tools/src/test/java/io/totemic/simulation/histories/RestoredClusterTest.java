@@ -9,14 +9,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.replicated.Backup;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.core.StateLabel;
-import io.totemic.replicated.core.Version;
+import io.totemic.replicated.engine.Backup;
+import io.totemic.replicated.engine.core.StateLabel;
+import io.totemic.replicated.engine.core.Version;
 import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.FrozenState;
@@ -70,7 +71,7 @@ final class RestoredClusterTest {
     private Taken take(final Instant time, final String day) {
         cluster.await(maps.on(1).put("day", day), LIMIT);
         final ReplicaCommand.Exported exported =
-                cluster.await(cluster.totemic(1).services().registry().export(GROUP), LIMIT);
+                cluster.await(NodeServices.of(cluster.totemic(1)).registry().export(GROUP), LIMIT);
         try (FrozenState state = exported.state()) {
             return new Taken(
                     time,
@@ -98,9 +99,7 @@ final class RestoredClusterTest {
     }
 
     private String refusalOf(final int node) {
-        return cluster.runFor(A_WHILE)
-                .totemic(node)
-                .services()
+        return NodeServices.of(cluster.runFor(A_WHILE).totemic(node))
                 .registry()
                 .reasonOf(GROUP)
                 .orElse("it serves");
@@ -132,8 +131,7 @@ final class RestoredClusterTest {
         cluster.start(3);
 
         assertServes("Monday", 1, 2, 3);
-        assertThat(List.of(1, 2, 3)).allMatch(node -> cluster.totemic(node)
-                .services()
+        assertThat(List.of(1, 2, 3)).allMatch(node -> NodeServices.of(cluster.totemic(node))
                 .registry()
                 .lastCatchUp(GROUP)
                 .isEmpty());

@@ -15,11 +15,13 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
+import io.totemic.replicated.engine.ReplicaActors;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -117,9 +119,7 @@ final class ReturningNodeTest {
 
         simulated.runUntil(
                 "node 3 has caught up",
-                () -> simulated
-                        .totemic(3)
-                        .services()
+                () -> NodeServices.of(simulated.totemic(3))
                         .registry()
                         .lastCatchUp("it")
                         .isPresent(),
@@ -128,7 +128,7 @@ final class ReturningNodeTest {
 
     private static void keepWriting(
             final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas, final byte[] command) {
-        replicas.tell(2, ReplicatedStateMachine.execute(command, answer -> keepWriting(replicas, command)));
+        replicas.tell(2, ReplicaActors.execute(command, answer -> keepWriting(replicas, command)));
     }
 
     private static void assertSnapshotIfReplay(final SimulatedCluster cluster, final Runnable onThird) {
@@ -142,14 +142,14 @@ final class ReturningNodeTest {
         cluster.start().awaitOneRing().runFor(Duration.ofSeconds(1));
         cluster.partition(SimulatedCluster.nodes(1, 2)).runFor(Duration.ofSeconds(4));
         for (int i = 0; i < MISSED; i++) {
-            replicas.tell(1, ReplicatedStateMachine.execute(new byte[7], answer -> {}));
+            replicas.tell(1, ReplicaActors.execute(new byte[7], answer -> {}));
         }
 
         cluster.runFor(Duration.ofSeconds(1))
                 .heal()
                 .runUntil("node 3 serves", cluster.totemic(3).replicas()::areServing, A_WHILE);
 
-        assertThat(cluster.totemic(3).services().registry().lastCatchUp("it"))
+        assertThat(NodeServices.of(cluster.totemic(3)).registry().lastCatchUp("it"))
                 .contains(new ReplicaRegistry.CaughtUp(true, 7));
     }
 
@@ -184,8 +184,7 @@ final class ReturningNodeTest {
     private void assertCaughtUpByTail() {
         assertThat(cluster.await(on(3).read(), Duration.ofSeconds(1)).startingWith("missed/"))
                 .hasSize(MISSED);
-        final ReplicaRegistry.CaughtUp how = cluster.totemic(3)
-                .services()
+        final ReplicaRegistry.CaughtUp how = NodeServices.of(cluster.totemic(3))
                 .registry()
                 .lastCatchUp("totemic.map/it")
                 .orElseThrow();

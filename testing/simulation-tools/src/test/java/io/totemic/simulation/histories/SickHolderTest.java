@@ -11,7 +11,7 @@ import io.totemic.client.TotemicClient;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
@@ -28,6 +28,7 @@ import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.singleton.ClusterSingleton;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,7 @@ final class SickHolderTest {
     }
 
     private List<SickNode> sickOn(final int node) {
-        return cluster.totemic(node).services().registry().sickNodes();
+        return NodeServices.of(cluster.totemic(node)).registry().sickNodes();
     }
 
     private ServicePerNode<Locks> startWithLocks() {
@@ -308,7 +309,7 @@ final class SickHolderTest {
             cluster.blockReplicas(3).runFor(FOUND_WITHIN);
             cluster.every(Duration.ofSeconds(1), () -> {
                 final RingId ring = cluster.view(1).ringId();
-                cluster.totemic(1).services().renewRing(ring, ring.seq() + 1);
+                NodeServices.of(cluster.totemic(1)).renewRing(ring, ring.seq() + 1);
             });
 
             cluster.await(next, passedOnWithin());

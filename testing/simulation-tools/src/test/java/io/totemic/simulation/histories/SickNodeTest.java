@@ -23,6 +23,7 @@ import io.totemic.simulation.kit.SimulatedQuorumDevice;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +156,7 @@ class SickNodeTest {
         }
         // The node stays while it only forwards to the sequencer. A new ring needs its data frames.
         cluster.expectMembers(cluster.all(), 1, 2, 3);
-        cluster.totemic(1).services().renewRing(cluster.view(1).ringId(), 0);
+        NodeServices.of(cluster.totemic(1)).renewRing(cluster.view(1).ringId(), 0);
         expectKeptOut(2, Symptom.DATA_LOST, Duration.ofSeconds(12));
     }
 

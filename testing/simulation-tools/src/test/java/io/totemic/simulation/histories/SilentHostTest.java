@@ -20,6 +20,7 @@ import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Scenario;
 import io.totemic.singleton.ClusterSingleton;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -330,12 +331,12 @@ final class SilentHostTest {
         final ClusterConfig watching = new ClusterSettings(
                         3, new TreeMap<>(Map.of("token", "3650", Scenario.SILENCE, "900")), false)
                 .cluster();
-        cluster.totemic(1).services().reconfigure(watching);
-        cluster.totemic(2).services().reconfigure(watching);
+        NodeServices.of(cluster.totemic(1)).reconfigure(watching);
+        NodeServices.of(cluster.totemic(2)).reconfigure(watching);
         cluster.runFor(Duration.ofSeconds(1)).pause(3, Duration.ofSeconds(2));
         expectSameRingFor(Duration.ofSeconds(5));
 
-        cluster.totemic(3).services().reconfigure(watching);
+        NodeServices.of(cluster.totemic(3)).reconfigure(watching);
         faultAt = cluster.runFor(Duration.ofSeconds(9)).crash(3).now();
         assertThat(msUntilLockMoves()).isLessThan(2000);
         expectHealthyHoldersToHaveContinued();

@@ -13,6 +13,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.Headroom;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -49,7 +50,7 @@ final class SmallHeapTest {
         confirmed.clear();
         mostBacklogBytes = 0;
         maps = cluster.openOnEach(node -> {
-            node.services().resources().headroom(new Headroom(HEAP_BYTES));
+            NodeServices.of(node).resources().headroom(new Headroom(HEAP_BYTES));
             return IntStream.range(0, MAPS)
                     .mapToObj(map -> ReplicatedMap.open(node, "map " + map, DURABLE))
                     .toList();
@@ -85,7 +86,7 @@ final class SmallHeapTest {
     }
 
     private Headroom headroomOn(final int node) {
-        return cluster.totemic(node).services().resources().headroom();
+        return NodeServices.of(cluster.totemic(node)).resources().headroom();
     }
 
     private void assertComplete(final int node) {

@@ -30,6 +30,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -174,8 +175,7 @@ final class KeeperBesideApplicationsTest {
 
         assertThat(read.size()).isEqualTo(1);
         assertThat(read.get(new Seat("b", 7))).isPresent();
-        assertThat(cluster.totemic(3)
-                        .services()
+        assertThat(NodeServices.of(cluster.totemic(3))
                         .budget()
                         .states()
                         .get(0)

@@ -11,6 +11,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -60,7 +61,7 @@ final class KeptCluster {
     }
 
     List<ReplicaRegistry.Inspection> replicas(final int node) {
-        return cluster.totemic(node).services().registry().inspect();
+        return NodeServices.of(cluster.totemic(node)).registry().inspect();
     }
 
     /** The only replica of this node. */
@@ -79,10 +80,10 @@ final class KeptCluster {
 
     List<String> files(final int node) {
         return cluster.await(
-                cluster.totemic(node).services().resources().files().names(), SOON);
+                NodeServices.of(cluster.totemic(node)).resources().files().names(), SOON);
     }
 
     void budget(final int node, final int mebibytes) {
-        cluster.totemic(node).services().budget().limitTo(mebibytes * 1024L * 1024);
+        NodeServices.of(cluster.totemic(node)).budget().limitTo(mebibytes * 1024L * 1024);
     }
 }

@@ -6,7 +6,7 @@ package io.totemic.simulation.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.calls.Reply;
+import io.totemic.async.Reply;
 import io.totemic.client.HeldLock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
@@ -16,16 +16,16 @@ import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.ProxyLock;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
-import io.totemic.map.ProxyMap;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
-import io.totemic.map.core.Bytes;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.engine.ProxyMap;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
@@ -33,6 +33,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -306,11 +307,10 @@ final class SimulatedClientsTest {
     @SimulatedTest(seeds = 4)
     void shouldNotLetAnOrderedReadOvertakeAWriteThatIsRepeated(final SimulatedCluster given) {
         start(given);
-        final ProxyMap map = cluster.totemic(1)
-                .services()
+        final ProxyMap map = NodeServices.of(cluster.totemic(1))
                 .resources()
                 .openStates()
-                .find(KeptCluster.MAP, ProxyMap.class, ProxyMap::isClosed)
+                .find(KeptCluster.MAP, ProxyMap.class)
                 .orElseThrow();
 
         final Map<CompletionStage<Place>, CompletionStage<ProxyMap.Moment>> readsAfterWrites = new LinkedHashMap<>();

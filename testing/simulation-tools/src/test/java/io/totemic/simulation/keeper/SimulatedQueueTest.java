@@ -23,6 +23,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.NodeServices;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -306,8 +307,7 @@ final class SimulatedQueueTest {
 
     @SimulatedTest(seeds = 1)
     void shouldStayWithinTheSmallestBudgetAndDrainWhileItIsFull(final SimulatedCluster given) {
-        given.start().all().forEach(node -> given.totemic(node.value())
-                .services()
+        given.start().all().forEach(node -> NodeServices.of(given.totemic(node.value()))
                 .budget()
                 .limitTo(node.value() == 3 ? 4_000_000 : 64_000_000));
         start(given);
@@ -338,9 +338,7 @@ final class SimulatedQueueTest {
 
         cluster.await(delivered.get(0).whenLost(), SOON);
         assertThat(first.isClosed()).isTrue();
-        assertThat(await(cluster.runFor(SOON)
-                        .totemic(3)
-                        .services()
+        assertThat(await(NodeServices.of(cluster.runFor(SOON).totemic(3))
                         .resources()
                         .files()
                         .names()))

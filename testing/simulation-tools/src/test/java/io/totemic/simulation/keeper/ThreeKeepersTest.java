@@ -10,6 +10,7 @@ import static io.totemic.simulation.keeper.KeptCluster.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.Replicas;
 import io.totemic.client.TotemicClient;
 import io.totemic.keeper.Keeper;
 import io.totemic.lock.Election;
@@ -18,7 +19,6 @@ import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
-import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ final class ThreeKeepersTest {
         assertThat(kept.isReady(1)).isFalse();
         cluster.runFor(A_WHILE);
 
-        assertThat(kept.replica(1).status()).isEqualTo(new ReplicaRegistry.Status(group, true, ""));
+        assertThat(kept.replica(1).status()).isEqualTo(new Replicas.Status(group, true, ""));
         assertThat(kept.replica(1).isDurable()).contains(true);
         assertThat(kept.replica(1).hasOnlyKeepers()).isTrue();
     }

@@ -6,8 +6,8 @@ package io.totemic.simulation.newtype;
 
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.TimedMachine;
-import io.totemic.replicated.core.Timed;
+import io.totemic.replicated.engine.TimedMachine;
+import io.totemic.replicated.engine.core.Timed;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -5,10 +5,10 @@
 package io.totemic.simulation.newtype;
 
 import io.totemic.TotemicNode;
-import io.totemic.replicated.ReplicatedService;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.engine.ReplicatedService;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 

@@ -67,7 +67,7 @@ final class SeatsTest {
     @SimulatedTest(seeds = 1)
     void shouldKeepToTheBudgetAndReportItsUse(final SimulatedCluster cluster) {
         final Seats seats = open(cluster).get(0);
-        final NodeServices node = cluster.totemic(1).services();
+        final NodeServices node = NodeServices.of(cluster.totemic(1));
         node.budget().limitTo(100_000);
         final var calls = IntStream.rangeClosed(1, 1_200)
                 .mapToObj(seat -> seats.reserve(seat, 600))
@@ -89,7 +89,7 @@ final class SeatsTest {
     @SimulatedTest(seeds = 1)
     void shouldBeListedAndExportedForBackups(final SimulatedCluster cluster) {
         open(cluster);
-        final var registry = cluster.totemic(1).services().registry();
+        final var registry = NodeServices.of(cluster.totemic(1)).registry();
 
         assertThat(registry.inspect()).singleElement().satisfies(shown -> {
             assertThat(shown.status().group()).isEqualTo(Seats.GROUP);
@@ -117,6 +117,6 @@ final class SeatsTest {
         assertThat(cluster.await(all.get(0).destroy(), A_WHILE)).isInstanceOf(Done.class);
         cluster.runFor(Duration.ofSeconds(1));
         assertThat(cluster.await(all.get(2).reserve(1, 1), A_WHILE)).isEqualTo(new Refused<>("it was destroyed"));
-        assertThat(cluster.totemic(3).services().registry().status()).isEmpty();
+        assertThat(NodeServices.of(cluster.totemic(3)).registry().status()).isEmpty();
     }
 }

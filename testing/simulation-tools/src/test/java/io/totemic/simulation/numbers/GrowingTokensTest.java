@@ -22,6 +22,7 @@ import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -126,7 +127,7 @@ final class GrowingTokensTest {
             cluster.host(3)
                     .edit(ClusterConfig.fromText(ONLY_NODE_THREE.formatted(
                             cluster.host(3).config().totem().clusterName())));
-            cluster.await(cluster.totemic(3).services().reload(), LONG);
+            cluster.await(NodeServices.of(cluster.totemic(3)).reload(), LONG);
 
             cluster.runFor(Duration.ofSeconds(5)).kill(3).start(3).awaitRing(LONG, 3);
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.NodeServices;
 import io.totemic.topic.From;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.Topic;
@@ -182,7 +183,7 @@ final class SimulatedTopicTest {
     void shouldRefuseWhatExceedsItsLimitOrTheBudget(final SimulatedCluster given) {
         start(given, DURABLE.withMaxBytes(500_000));
         publish(one, "a");
-        cluster.totemic(1).services().budget().limitTo(200_000);
+        NodeServices.of(cluster.totemic(1)).budget().limitTo(200_000);
         for (final Topic<String> topic : List.of(one, ofClient(1))) {
             assertThat(refusalOf(topic.publish("", "x".repeat(300_000)))).contains("FULL", "budget");
             assertThat(refusalOf(topic.publish("", "x".repeat(500_000)))).contains("FULL", "withMaxBytes");

@@ -4,8 +4,8 @@
  */
 package io.totemic.systemtests.clients;
 
-import io.totemic.calls.DaemonThreads;
-import io.totemic.calls.Deadline;
+import io.totemic.async.DaemonThreads;
+import io.totemic.async.Deadline;
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable.Mode;

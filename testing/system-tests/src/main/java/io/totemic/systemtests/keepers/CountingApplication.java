@@ -4,7 +4,7 @@
  */
 package io.totemic.systemtests.keepers;
 
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;

@@ -18,6 +18,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
 import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.Histograms;
@@ -170,7 +171,8 @@ public final class MemberCommand implements Callable<Integer> {
                         + loop.counters().parks() + " " + counters.get(LinkCounters.Counter.MALFORMED_DATAGRAMS));
             case "EXPECTED" -> node.totemic().quorum().setExpectedVotes(number(words[1]));
             case "RELOAD" ->
-                Child.report("RELOADED " + described(node.totemic().services().reload()));
+                Child.report(
+                        "RELOADED " + described(NodeServices.of(node.totemic()).reload()));
             case "CHURN" ->
                 churn = node.system()
                         .systemActorOf(

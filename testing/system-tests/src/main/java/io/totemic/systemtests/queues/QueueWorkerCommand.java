@@ -5,7 +5,7 @@
 package io.totemic.systemtests.queues;
 
 import io.totemic.Totemic;
-import io.totemic.calls.DaemonThreads;
+import io.totemic.async.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.protocol.NodeId;

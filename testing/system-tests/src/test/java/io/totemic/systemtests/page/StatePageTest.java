@@ -17,6 +17,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
+import io.totemic.spi.NodeServices;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,7 +110,7 @@ final class StatePageTest {
                 payments.asMap().put("p" + key, "x".repeat(256 * 1024));
             }
             final ClientBudget clients =
-                    node.totemic().services().journal().host().clients();
+                    NodeServices.of(node.totemic()).journal().host().clients();
             clients.open(ClientBudget.Use.MESSAGES).take(13L << 20);
             browser.await("#replicas", "13 of 14 MiB, nearly full", LIMIT_S);
             browser.await("#budget", "of 16 MiB, nearly full", LIMIT_S);

@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.cpg.Cpg;
+import io.totemic.cpg.SendLine;
+import io.totemic.protocol.Dispatch;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.SendOptions;
+import io.totemic.protocol.group.SendResult;
+import io.totemic.protocol.group.SentInOrder;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * A membership in a group whose messages are bytes. Most applications use {@link Group}, which adds typed messages to
+ * it.
+ *
+ * <p>Safe from any thread; no future is completed on the ring loop.
+ */
+public final class ByteGroup {
+
+    private final String name;
+    private final GroupMember self;
+    private final ActorRef<Cpg.Command> cpg;
+    private final SendLine sends;
+    private final GroupPort port;
+
+    @InternalApi
+    public ByteGroup(final String name, final GroupPort port) {
+        this.name = name;
+        this.port = port;
+        self = port.self();
+        sends = port.sends();
+        cpg = sends.cpg();
+    }
+
+    /** Name of the group. */
+    public String name() {
+        return name;
+    }
+
+    /** This member. */
+    public GroupMember self() {
+        return self;
+    }
+
+    /** Sends a message with the agreed guarantee; see {@link #multicast(byte[], SendOptions)}. */
+    public CompletionStage<SendResult> multicast(final byte[] payload) {
+        return multicast(payload, SendOptions.AGREED);
+    }
+
+    /**
+     * Sends a message to all members of the group, this one included. All members receive all messages in the same
+     * order, and those of one member in the order in which they were accepted.
+     *
+     * @param payload at most 64 MiB. It must not be modified afterwards, because members on this node may receive the
+     *     array itself. A message above 1 MiB is sent in fragments; until it has been delivered to this member, no
+     *     other message of this member is accepted
+     */
+    public CompletionStage<SendResult> multicast(final byte[] payload, final SendOptions options) {
+        Objects.requireNonNull(payload, "payload");
+        // Any other multicast is answered when it is taken from the line, or when that is closed.
+        final CompletableFuture<SendResult> result =
+                options.isDeliveryAwaited() ? port.futures().failingAtEnd() : new CompletableFuture<>();
+        sends.send(new Cpg.Multicast(self, options, payload, result));
+        return result;
+    }
+
+    /**
+     * Sends several messages in order: if one is refused, none of those after it is accepted. A caller that sends many
+     * messages can thus keep their order without waiting for the result of each.
+     *
+     * @param payloads as for {@link #multicast(byte[])}; the list must not be modified afterwards either
+     * @param options must not await delivery
+     * @param replyTo receives the number of accepted messages, once
+     */
+    public void multicastInOrder(
+            final List<byte[]> payloads, final SendOptions options, final ActorRef<SentInOrder> replyTo) {
+        port.multicastInOrder(payloads, options, Dispatch.ORDINARY, replyTo);
+    }
+
+    /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */
+    public void consumed(final MemberEvent event) {
+        consumed(windowBytesOf(event));
+    }
+
+    /** Acknowledges several processed events by the sum of their {@link #windowBytesOf(MemberEvent)}. */
+    public void consumed(final long bytes) {
+        cpg.tell(new Cpg.Consumed(self, bytes));
+    }
+
+    /**
+     * The size of an event in the window of a listener: its payload and a fixed overhead, or 0 if the event is not part
+     * of the order.
+     */
+    public static long windowBytesOf(final MemberEvent event) {
+        return event instanceof MemberEvent.FlowControl ? 0 : Cpg.bytesOf(event);
+    }
+
+    /**
+     * Completes when a message that was refused with {@code TryAgain} would be accepted, at once if it would be
+     * accepted now. Other senders may use up the capacity first.
+     */
+    public CompletionStage<Done> whenOpen() {
+        final CompletableFuture<Done> open = port.futures().doneAtEnd();
+        cpg.tell(new Cpg.AwaitCapacity(self, open));
+        return open;
+    }
+
+    /** Leaves the group. Completes when the leave has been delivered on this node. */
+    public CompletionStage<Done> leave() {
+        final CompletableFuture<Done> left = port.futures().doneAtEnd();
+        cpg.tell(new Cpg.Leave(self, left));
+        return left;
+    }
+
+    @InternalApi
+    public GroupPort port() {
+        return port;
+    }
+}

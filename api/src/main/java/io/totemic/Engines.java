@@ -1,0 +1,31 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic;
+
+import io.totemic.annotation.InternalApi;
+import java.lang.reflect.InvocationTargetException;
+import org.agrona.LangUtil;
+
+/**
+ * Finds the classes of a node by their names, so that this jar does not depend on them. Unlike a service file, a name
+ * survives each way of packing an application into one jar.
+ */
+@InternalApi
+public final class Engines {
+
+    private Engines() {}
+
+    /** Calls the only public constructor of the class with this name, and throws whatever that throws. */
+    public static <T> T create(final Class<T> type, final String name, final Object... arguments) {
+        try {
+            return type.cast(Class.forName(name).getConstructors()[0].newInstance(arguments));
+        } catch (final ReflectiveOperationException failure) {
+            if (failure instanceof InvocationTargetException) {
+                LangUtil.rethrowUnchecked(failure.getCause());
+            }
+            throw new LinkageError(name + " is missing: a node needs all of io.totemic:totemic-bootstrap", failure);
+        }
+    }
+}

@@ -1,0 +1,223 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic;
+
+import io.totemic.annotation.DoNotImplement;
+import io.totemic.annotation.InternalApi;
+import io.totemic.config.NodeConfig;
+import io.totemic.cpg.core.CpgCounters;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.MemberListener;
+import io.totemic.quorum.VoteQuorum;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
+
+/**
+ * The node as the actors of an application use it. Code written against this interface runs on a real node
+ * ({@link Totemic}) and on a simulated one.
+ *
+ * <p>Safe from any thread; no future is completed on the ring loop. A request to a node that has not started yet is
+ * answered once it has. A request to a node that has terminated fails with {@code IllegalStateException}.
+ */
+@DoNotImplement
+public interface TotemicNode {
+
+    /**
+     * The id of this node.
+     *
+     * @throws IllegalStateException if it is not known yet, because the node has not been started
+     */
+    NodeId self();
+
+    /**
+     * Joins a group whose messages are of {@code type}. Completes when the join has been delivered on this node. The
+     * listener receives all events from its own join on, and leaves the group by stopping. There is no back-pressure:
+     * events that it has not processed wait in its mailbox. If a slow listener is to slow the senders down instead of
+     * filling memory, use a source of {@code io.totemic.stream.GroupStreams}.
+     *
+     * <p>Fails with {@code IllegalArgumentException} if {@code group} is not 1 to 128 bytes of UTF-8, if this node has
+     * too many members, or if it is leaving.
+     */
+    default <T> CompletionStage<Group<T>> join(
+            final String group, final Class<T> type, final ActorRef<GroupEvent<T>> listener) {
+        return join(group, codecOf(type), listener);
+    }
+
+    /** Like {@link #join(String, Class, ActorRef)}, with messages that {@code codec} encodes and decodes. */
+    <T> CompletionStage<Group<T>> join(String group, PayloadCodec<T> codec, ActorRef<GroupEvent<T>> listener);
+
+    /**
+     * The codec for messages of {@code type} in this actor system: the serializer that
+     * {@code pekko.actor.serialization-bindings} names for them, or CBOR by Jackson if it names none. It refuses a
+     * message that would not be read as it was written.
+     */
+    <T> PayloadCodec<T> codecOf(Class<T> type);
+
+    /** The same for a generic type. */
+    default <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
+        throw new UnsupportedOperationException("this node has no codecs for generic types");
+    }
+
+    /**
+     * Joins a group whose messages are bytes. Completes when the join has been delivered on this node. The listener
+     * receives all events from its own join on, and leaves the group by stopping. There is no back-pressure: events
+     * that it has not processed wait in its mailbox.
+     *
+     * <p>Fails with {@code IllegalArgumentException} if {@code group} is not 1 to 128 bytes of UTF-8, if this node has
+     * too many members, or if it is leaving.
+     */
+    default CompletionStage<ByteGroup> joinBytes(final String group, final ActorRef<MemberEvent> listener) {
+        return joinBytes(group, listener, 0);
+    }
+
+    /**
+     * Like {@link #joinBytes(String, ActorRef)}, with back-pressure: the listener acknowledges what it has processed
+     * with {@link ByteGroup#consumed}, and receives at most one window ahead of that. Further events are buffered in
+     * the node; as the buffer grows, first the other senders on the node and then the whole ring are throttled.
+     *
+     * @param windowBytes size of the window, in which an event counts its payload and 64 bytes; 0 for no window
+     */
+    CompletionStage<ByteGroup> joinBytes(String group, ActorRef<MemberEvent> listener, long windowBytes);
+
+    /**
+     * Joins a group whose messages are bytes, with a listener that receives many events in one call. This is the
+     * cheapest way to listen. Completes when the join has been delivered on this node. The listener receives all events
+     * from its own join on. If it throws, the member leaves the group as if it had died.
+     *
+     * <p>Fails as {@link #joinBytes(String, ActorRef)} does.
+     *
+     * @param executor runs the listener, one call after the other. With {@code Runnable::run} the listener is called on
+     *     the ring loop itself and stops the ring while it runs: it must not block, nor take longer than a few
+     *     microseconds
+     * @param windowBytes as in {@link #joinBytes(String, ActorRef, long)}; 0 for no window
+     */
+    CompletionStage<ByteGroup> joinBytes(String group, MemberListener listener, Executor executor, long windowBytes);
+
+    /**
+     * Joins a group on behalf of another process of this host. Other members identify the member by its process id; see
+     * {@link GroupMember#processId()}.
+     *
+     * <p>Fails as {@link #joinBytes(String, ActorRef)} does.
+     *
+     * @param processId 1..{@link GroupMember#PROCESS_ID_MAX}
+     * @param listener called on the ring loop itself, which stops the ring while it runs: it must only pass the events
+     *     on
+     * @param owner when this actor stops, the process counts as dead
+     * @param windowBytes as in {@link #joinBytes(String, ActorRef, long)}; 0 for no window
+     */
+    default CompletionStage<ByteGroup> joinForProcess(
+            final String group,
+            final int processId,
+            final MemberListener listener,
+            final ActorRef<?> owner,
+            final long windowBytes) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this node does not support members of other processes"));
+    }
+
+    /** All groups of the current configuration, each with its members, in ascending order. */
+    CompletionStage<SortedMap<String, List<GroupMember>>> groups();
+
+    /** The counters of the group service on this node. */
+    CompletionStage<CpgCounters> groupCounters();
+
+    /** Quorum as this node sees it: the decision, the reason for it, and the changes that operators can make. */
+    Quorum quorum();
+
+    /** The keys that encrypt the frames of the cluster, and their replacement. */
+    Keys keys();
+
+    /** The replicas on this node: whether they serve, and the commands that operators have for them. */
+    default Replicas replicas() {
+        return new Replicas();
+    }
+
+    /**
+     * Notifies {@code subscriber} of the quorum decision now, and of each change until the subscriber ends.
+     *
+     * @deprecated use {@link Quorum#subscribe}
+     */
+    @Deprecated
+    CompletionStage<Done> subscribeQuorum(ActorRef<VoteQuorum.VerdictChanged> subscriber);
+
+    /**
+     * The takeover delay: how long the remaining nodes should wait after the loss of a node before they take over what
+     * it was doing. It is the sum of the token timeout, within which a node that was cut off suspends itself and
+     * notifies its users, and the consensus timeout, as a margin for delays on that node. It does not depend on {@code
+     * totemic.silence}.
+     */
+    default CompletionStage<Duration> takeoverDelay() {
+        return separation();
+    }
+
+    /**
+     * The former name of {@link #takeoverDelay()}.
+     *
+     * @deprecated use {@link #takeoverDelay()}
+     */
+    @Deprecated
+    CompletionStage<Duration> separation();
+
+    /**
+     * Whether the last process of {@code node} has certainly ended, so that nothing it did can still be going on:
+     * either its host has reported the end, with a secret that only that process knew, or the node has left the ring in
+     * an orderly way. False if this is not known, and again once the node is heard from. The work of a node that has
+     * ended can be taken over without the {@link #takeoverDelay()}.
+     */
+    default boolean hasEnded(final NodeId node) {
+        return false;
+    }
+
+    /** What this node currently knows of the cluster. */
+    CompletionStage<ClusterView> view();
+
+    /**
+     * Leaves the ring and stops the node. Completes when the link of the node is closed. Replicas on the node hand over
+     * first: the node waits until more than half of the other replicas have their state, for at most
+     * {@code totemic.replicas.hand-over}. Before that it waits, for as long, until the holders of locks and the
+     * instances of singletons have stopped. If one has not, the node ends without telling the others, who then wait as
+     * for a node that is cut off.
+     */
+    CompletionStage<Done> leave();
+
+    /** Completes when the node has terminated; fails if the node has failed. */
+    CompletionStage<Done> whenTerminated();
+
+    /** What Totemic's own services and tools use of this node. */
+    @InternalApi
+    default Services services() {
+        throw new UnsupportedOperationException("only the nodes of Totemic and of its test kit can run services");
+    }
+
+    /** What the classes of the API need of their node. The engines get the rest from {@code NodeServices.of}. */
+    @InternalApi
+    interface Services {
+
+        /** Spawns an actor that belongs to the node, and to no actor of the application. */
+        <M> ActorRef<M> spawn(Behavior<M> behavior, String name);
+
+        /** The same, on another dispatcher if the node has several. */
+        <M> ActorRef<M> spawn(Behavior<M> behavior, String name, Props props);
+
+        /** The threads on which application code is called back. */
+        Executor callbacks();
+
+        /** A thread for each task, for application code that blocks for long. Callers bound the number of tasks. */
+        Executor handlers();
+
+        /** The nodelist that is in force. */
+        CompletionStage<List<NodeConfig>> configured();
+    }
+}

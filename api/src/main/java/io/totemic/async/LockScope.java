@@ -1,0 +1,52 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.async;
+
+import java.util.List;
+import org.apache.pekko.annotation.InternalApi;
+
+/**
+ * The locks that a process held when it took a write. The write must not be sent once one of them may have passed on,
+ * because it would overwrite the writes of later holders. Safe from any thread.
+ */
+@InternalApi
+public record LockScope(List<Holding> holdings) {
+    /** Of a write that was taken under no lock. */
+    public static final LockScope NONE = new LockScope(List.of());
+
+    /** Why a write is given up. */
+    public static final String LOST = "a lock or an office that was held at the call has been lost since";
+
+    /** What the locks of a scope mean for its writes. The best case comes first. */
+    public enum Standing {
+        /** The locks are held, or were released in an orderly way. */
+        SAFE,
+        /** A lock is not held now, but may be confirmed again. Writes wait. */
+        IN_DOUBT,
+        /** A lock may have passed on. Writes are not sent any more. */
+        LOST
+    }
+
+    /** Locks that are confirmed and lost together. */
+    public interface Holding {
+        /** Must not depend on an actor or a thread that may be blocked. */
+        Standing standing();
+    }
+
+    /** Whether a write of this scope may be sent now. */
+    public boolean isSafe() {
+        return standing() == Standing.SAFE;
+    }
+
+    /** The worst standing among the locks. */
+    public Standing standing() {
+        Standing worst = Standing.SAFE;
+        for (final Holding holding : holdings) {
+            final Standing each = holding.standing();
+            worst = each.compareTo(worst) > 0 ? each : worst;
+        }
+        return worst;
+    }
+}

@@ -1,0 +1,132 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.async.Deadline;
+import io.totemic.lock.LockTable.Mode;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/** What a thread was granted, and how often it has entered each side of the lock. Used only by that thread. */
+final class Hold {
+
+    /** The longest wait for the cluster to say what has become of a grant. */
+    static final Duration IN_DOUBT_MAX = Duration.ofSeconds(30);
+
+    private static final Duration LOOK_INTERVAL = Duration.ofMillis(2);
+
+    /** What is known of the grant. */
+    enum Standing {
+        HELD,
+        /** The ring is changing. */
+        IN_DOUBT,
+        LOST
+    }
+
+    private final LockGrant held;
+    private final Map<Mode, Integer> entries = new EnumMap<>(Mode.class);
+
+    /** An earlier grant that was given up, and that the thread has not left; null if there is none. */
+    private Hold outer;
+
+    Hold(final LockGrant held, final Mode mode, final Hold givenUpOrNull) {
+        this.held = held;
+        enter(mode);
+        outer = givenUpOrNull;
+        if (outer != null && outer.outer != null) {
+            // A thread that never leaves its lost locks must not collect them.
+            outer.outer.entries.forEach((side, count) -> outer.entries.merge(side, count, Math::addExact));
+            outer.outer = null;
+        }
+    }
+
+    /** The innermost grant under which the thread has entered this side; null if there is none. */
+    Hold of(final Mode mode) {
+        if (count(mode) > 0) {
+            return this;
+        }
+        return outer == null ? null : outer.of(mode);
+    }
+
+    /** The innermost grant that the thread has not left; null if there is none. */
+    Hold remaining() {
+        if (outer != null && outer.isLeft()) {
+            outer = null;
+        }
+        return isLeft() ? outer : this;
+    }
+
+    LockGrant held() {
+        return held;
+    }
+
+    int count(final Mode mode) {
+        return entries.getOrDefault(mode, 0);
+    }
+
+    void enter(final Mode mode) {
+        entries.merge(mode, 1, Math::addExact);
+    }
+
+    void leave(final Mode mode) {
+        entries.compute(mode, (same, count) -> count == 1 ? null : count - 1);
+    }
+
+    boolean isLeft() {
+        return entries.isEmpty();
+    }
+
+    /** Whether the lock was released although the thread has not left it, because the thread was told of a loss. */
+    boolean isGivenUp() {
+        return held.isReleased();
+    }
+
+    /** Waits until the doubt is over, the time is over, or the thread is interrupted. */
+    Standing await(final Deadline deadline) {
+        // A lease begins and ends without an event, so this looks again and again.
+        while (!held.isHeld()) {
+            if (!held.isInDoubt() || isGivenUp()) {
+                return Standing.LOST;
+            }
+            if (deadline.isOver() || Thread.currentThread().isInterrupted()) {
+                return Standing.IN_DOUBT;
+            }
+            LockSupport.parkNanos(LOOK_INTERVAL.toNanos());
+        }
+        return Standing.HELD;
+    }
+
+    /** The same, but an interrupt does not end the wait. The thread is still interrupted afterwards. */
+    Standing awaitUninterruptibly(final Deadline deadline) {
+        boolean isInterrupted = false;
+        Standing standing;
+        do {
+            isInterrupted |= Thread.interrupted();
+            standing = await(deadline);
+        } while (standing == Standing.IN_DOUBT && !deadline.isOver());
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return standing;
+    }
+
+    /** Whether the lock is held. A doubt that does not end counts as a loss. */
+    boolean isConfirmed() {
+        return held.isHeld() || awaitUninterruptibly(Deadline.after(IN_DOUBT_MAX)) == Standing.HELD;
+    }
+
+    /** Releases the lock, and waits until the cluster has taken note of that, or cannot. */
+    void release() {
+        held.release();
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.whenOver());
+    }
+
+    /** Shares the lock from now on, and waits in the same way. */
+    void downgrade() {
+        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.downgrade());
+    }
+}

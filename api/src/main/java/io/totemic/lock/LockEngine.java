@@ -1,0 +1,71 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.Engines;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.replicated.StateKind;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** Makes the actors of locks, and carries the calls of {@link Locks} to them. */
+@InternalApi
+public interface LockEngine {
+
+    StateKind TABLES = new StateKind("locks", "lock table", "totemic.locks/");
+
+    /** The explanations of a refusal that {@link Locks.NotHeld#isTakeoverPending} is true of. */
+    String TAKEOVER =
+            "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";
+
+    String STARTING = "the lock table has just begun, and grants nothing before the takeover delay is over";
+
+    static LockEngine get() {
+        return Engines.create(LockEngine.class, "io.totemic.lock.engine.LockType");
+    }
+
+    /** The calls to one table. {@link Locks} explains them. Safe from any thread. */
+    interface Table {
+        /** With {@code isPunctual}, the request ends with its timeout even if the table is starting. */
+        CompletionStage<Locks.Attempt> acquire(String key, Mode mode, Duration timeout, boolean isPunctual);
+
+        /** For a thread that goes on to wait for the answer. The table itself completes the future. */
+        CompletableFuture<Locks.Attempt> acquireBlocking(String key, Mode mode, Duration timeout);
+
+        CompletionStage<LockTable.State> state(String key);
+
+        /** Whether no lock will ever be granted here again. */
+        boolean hasEnded();
+
+        boolean isClosed();
+
+        void close();
+
+        CompletionStage<Done> whenStopped();
+    }
+
+    /** What {@link Locks.Held} tells of a grant. */
+    record News(
+            CompletableFuture<Done> lost,
+            CompletableFuture<Done> suspended,
+            CompletableFuture<Done> released,
+            CompletableFuture<Mode> wanted) {}
+
+    /** Without a delay, the actor uses the takeover delay of the node. */
+    Behavior<LockTable.Command> table(TotemicNode node, String name, Optional<Duration> delay);
+
+    Behavior<DistributedLock.Command> single(TotemicNode node, String name, Optional<Duration> delay);
+
+    Table open(TotemicNode node, String name);
+
+    Table attach(ActorRef<LockTable.Command> table);
+}

@@ -1,0 +1,270 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock;
+
+import io.totemic.Totemic;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.lock.LockTable.Command;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.LockTable.Reason;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/**
+ * The locks of a {@link LockTable} for code that is no actor.
+ *
+ * <p>Safe from any thread. Every future completes, on a thread that may block. At most 32 768 futures are pending.
+ */
+public final class Locks implements AutoCloseable {
+
+    private final LockEngine.Table table;
+    private final ThreadLocks ofThreads = new ThreadLocks() {
+        @Override
+        protected ThreadLocks.Outcome await(final String key, final Mode mode, final Duration timeout) {
+            return outcomeOf(table.acquireBlocking(key, mode, timeout).join());
+        }
+
+        @Override
+        protected ThreadLocks.Outcome awaitInterruptibly(final String key, final Mode mode, final Duration timeout)
+                throws InterruptedException {
+            return outcomeOf(tryLock(key, mode, timeout));
+        }
+    };
+
+    /** The locks of the table on this node. Keep this object as long as the table. */
+    public Locks(final ActorRef<Command> table) {
+        this(LockEngine.get().attach(table));
+    }
+
+    private Locks(final LockEngine.Table table) {
+        this.table = table;
+    }
+
+    /**
+     * Opens the table of this name on this node. Open it once, and on each node.
+     *
+     * @throws IllegalArgumentException if the name has more than 114 bytes
+     */
+    public static Locks open(final Totemic totemic, final String name) {
+        return open((TotemicNode) totemic, name);
+    }
+
+    /** The same on any node, such as one of the test kit. */
+    public static Locks open(final TotemicNode totemic, final String name) {
+        return new Locks(LockEngine.get().open(totemic, name));
+    }
+
+    /** What became of a request for a lock. */
+    public sealed interface Attempt {}
+
+    /**
+     * The lock was not granted.
+     *
+     * @param explanation for people; it has no part in {@code equals}
+     */
+    public record NotHeld(Reason reason, String explanation) implements Attempt {
+        /** Without an explanation. */
+        public NotHeld(final Reason reason) {
+            this(reason, "");
+        }
+
+        /** Whether the table serves, and only the takeover delay was in the way. */
+        public boolean isTakeoverPending() {
+            return LockEngine.TAKEOVER.equals(explanation) || LockEngine.STARTING.equals(explanation);
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof NotHeld that && reason == that.reason;
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hashCode(reason);
+        }
+    }
+
+    /**
+     * A lock that was granted. It is released by {@link #release}, {@link #close}, or the end of the table.
+     *
+     * <p>Check {@link #isHeld} before each use of what the lock protects, or pass on the token. Always release it: a
+     * node that leaves waits for that.
+     */
+    public static final class Held implements Attempt, AutoCloseable {
+
+        private final LockGrant caller;
+        private final LockEngine.News news;
+        private final Place token;
+
+        @InternalApi
+        public Held(final LockGrant caller, final LockEngine.News news, final Place token) {
+            this.news = news;
+            this.caller = caller;
+            this.token = token;
+        }
+
+        /** The key of the lock. */
+        public String key() {
+            return caller.key();
+        }
+
+        /** Greater than those of all earlier holders. */
+        public Place token() {
+            return token;
+        }
+
+        /**
+         * Whether the lock is certainly held at this moment. This also becomes false, without any message, when the
+         * quorum lease of the node expires. It can become true again, unless {@link #whenLost} is complete: a ring that
+         * changes suspends the lock, but nobody else need have had it.
+         */
+        public boolean isHeld() {
+            return caller.isHeld();
+        }
+
+        /** Completes when the lock has passed to others, or when the table closes or its node leaves. */
+        public CompletionStage<Done> whenLost() {
+            return news.lost().minimalCompletionStage();
+        }
+
+        /**
+         * Completes when others may be granted the lock for the first time, because its node has lost the ring or
+         * quorum: stop whatever it protects. The lock may still be held again afterwards.
+         */
+        public CompletionStage<Done> whenSuspended() {
+            return news.suspended().minimalCompletionStage();
+        }
+
+        /** Completes when another owner waits for the lock, with how it wants it. */
+        public CompletionStage<Mode> whenWanted() {
+            return news.wanted().minimalCompletionStage();
+        }
+
+        /** Releases the lock. Completes when the cluster has taken note of it; also if it was lost, or quorum is. */
+        public CompletionStage<Done> release() {
+            caller.release();
+            return news.released().minimalCompletionStage();
+        }
+
+        /** Releases the lock, without waiting until the cluster has taken note of it. */
+        @Override
+        public void close() {
+            release();
+        }
+
+        /**
+         * Shares an exclusive lock from now on, as {@link FencedLock#unlock} does, but without waiting. The simulator
+         * needs this, because it cannot block.
+         */
+        @InternalApi
+        public void downgrade() {
+            final var unused = caller.downgrade();
+        }
+
+        LockGrant caller() {
+            return caller;
+        }
+
+        @Override
+        public String toString() {
+            return "Held[key=" + key() + ", token=" + token + "]";
+        }
+    }
+
+    /**
+     * Requests a lock. Completes with {@link Held} or {@link NotHeld}. If this future is cancelled or times out, the
+     * request is withdrawn, and a grant that was on its way is released. So it is if all stages that depend on it are
+     * given up; if the lock was granted before, their functions still run.
+     *
+     * @param patience as in {@link LockTable.Acquire}
+     * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
+     */
+    public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
+        return table.acquire(key, mode, patience, false);
+    }
+
+    /**
+     * Like {@link #acquire}, but answers when a positive timeout is over, even if the table is starting or the cluster
+     * is slow. Pekko expects that of a lease.
+     */
+    @InternalApi
+    public CompletionStage<Attempt> acquireWithin(final String key, final Mode mode, final Duration timeout) {
+        return table.acquire(key, mode, Objects.requireNonNull(timeout, "timeout"), true);
+    }
+
+    private ThreadLocks.Outcome outcomeOf(final Attempt attempt) {
+        return attempt instanceof NotHeld refused
+                ? new ThreadLocks.Refused(refused.explanation(), isFinal(refused))
+                : new ThreadLocks.Granted(((Held) attempt).caller());
+    }
+
+    /** Whether the request was refused because no lock will ever be granted here again. */
+    private boolean isFinal(final NotHeld refused) {
+        return refused.reason() == Reason.NOT_SERVING && table.hasEnded();
+    }
+
+    /**
+     * Like {@link #acquire}, but waits for the answer. Needs no thread for callbacks, and is not refused because too
+     * many calls are pending.
+     *
+     * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
+     */
+    public Attempt tryLock(final String key, final Mode mode, final Duration patience) throws InterruptedException {
+        final CompletableFuture<Attempt> attempt = table.acquireBlocking(key, mode, patience);
+        try {
+            return attempt.get();
+        } catch (final InterruptedException e) {
+            if (!attempt.cancel(false) && attempt.join() instanceof Held late) {
+                late.close();
+            }
+            throw e;
+        } catch (final ExecutionException e) {
+            throw new IllegalStateException("an attempt does not fail", e);
+        }
+    }
+
+    /** The lock of this key as one of the JDK, which a thread owns and may enter again. */
+    public FencedLock reentrantLock(final String key) {
+        return readWriteLock(key).writeLock();
+    }
+
+    /** The same, with a read lock that threads on any nodes share. */
+    public FencedReadWriteLock readWriteLock(final String key) {
+        return ofThreads.readWriteLock(key);
+    }
+
+    /** What this node knows of a lock. Sends nothing to other nodes. */
+    public CompletionStage<LockTable.State> state(final String key) {
+        LockTable.check(key, null);
+        return table.state(key);
+    }
+
+    /** Whether this was closed, or its table has stopped. */
+    public boolean isClosed() {
+        return table.isClosed();
+    }
+
+    /** Begins {@link #closeAsync}, and does not wait. */
+    @Override
+    public void close() {
+        table.close();
+    }
+
+    /**
+     * Closes the table on this node. Requests are refused, and holders lose their locks. Each passes on when its holder
+     * releases it, or else after {@code totemic.replicas.hand-over}. Completes when the table has stopped.
+     */
+    public CompletionStage<Done> closeAsync() {
+        close();
+        return table.whenStopped();
+    }
+}

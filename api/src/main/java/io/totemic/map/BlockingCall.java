@@ -1,0 +1,50 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * One call of a thread that waits. All its requests share one deadline, and all code of the application that it needs
+ * runs on that thread. Its methods throw {@link NotDoneException}.
+ */
+@InternalApi
+public interface BlockingCall<K, V> {
+    EntryCodec<K, V> codec();
+
+    Optional<Stored> find(EncodedKey key);
+
+    int size();
+
+    /** A read on which a change depends. A leased one could overtake an earlier write of the caller. */
+    Snapshot<K, V> readInOrder();
+
+    MapResult write(EncodedWrites writes);
+
+    /** Makes the writes side by side, and returns their results in the same order. */
+    List<MapResult> writeEach(List<EncodedWrites> all);
+
+    /** Changes an entry by a function of it, which receives null for no entry. Throws what the function throws. */
+    <T> T update(EncodedKey key, Function<Stored, Decision<T>> function);
+
+    /** The entry that a write has replaced or removed; null if there was none, or if its condition did not hold. */
+    static Stored formerOf(final MapResult result) {
+        if (!(result instanceof MapResult.Written written)) {
+            return null;
+        }
+        if (!written.isFormerKnown()) {
+            throw new NotDoneException(
+                    Reason.UNKNOWN,
+                    "the change was made while the ring changed, but a node of an older build has not kept the former"
+                            + " value");
+        }
+        return written.former();
+    }
+}

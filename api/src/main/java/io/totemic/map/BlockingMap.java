@@ -1,0 +1,257 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.UnsendableMessageException;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import java.util.AbstractMap;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
+ * updates by a function.
+ */
+final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
+    private final Supplier<BlockingCall<K, V>> calls;
+
+    BlockingMap(final Supplier<BlockingCall<K, V>> calls) {
+        this.calls = calls;
+    }
+
+    BlockingCall<K, V> call() {
+        return calls.get();
+    }
+
+    @Override
+    public int size() {
+        return call().size();
+    }
+
+    @Override
+    public V get(final Object key) {
+        final BlockingCall<K, V> call = call();
+        return find(call, key).map(call.codec()::value).orElse(null);
+    }
+
+    @Override
+    public boolean containsKey(final Object key) {
+        return find(call(), key).isPresent();
+    }
+
+    boolean contains(final Object key, final Object value) {
+        final BlockingCall<K, V> call = call();
+        return find(call, key).filter(entry -> has(call, entry, value)).isPresent();
+    }
+
+    @Override
+    public boolean containsValue(final Object value) {
+        final BlockingCall<K, V> call = call();
+        final Sought<V> sought = Sought.one(call.codec().values(), value);
+        return call.readInOrder().state().entries().values().stream().anyMatch(entry -> sought.matches(entry.value()));
+    }
+
+    @Override
+    public V put(final K key, final V value) {
+        final BlockingCall<K, V> call = call();
+        return call.codec().formerValue(swap(call, encode(call, Write.put(key, value))));
+    }
+
+    /** Like {@link #put}, without the former value. */
+    void set(final K key, final V value) {
+        final BlockingCall<K, V> call = call();
+        call.write(encode(call, Write.put(key, value)));
+    }
+
+    @Override
+    public V putIfAbsent(final K key, final V value) {
+        final BlockingCall<K, V> call = call();
+        return call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
+                ? call.codec().value(unmet.current())
+                : null;
+    }
+
+    @Override
+    public V replace(final K key, final V value) {
+        final Write<K, V> write = Write.put(key, value).ifPresent();
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> swap(call, encode(call, encoded, write)))
+                .map(call.codec()::formerValue)
+                .orElse(null);
+    }
+
+    @Override
+    public V remove(final Object key) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> swap(call, encode(call, encoded, Write.remove(cast(key)))))
+                .map(call.codec()::formerValue)
+                .orElse(null);
+    }
+
+    /** Like {@link #remove(Object)}, but returns only whether there was an entry. */
+    boolean delete(final Object key) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> call.write(
+                        encode(call, encoded, Write.<K, V>remove(cast(key)).ifPresent())))
+                .filter(MapResult.Written.class::isInstance)
+                .isPresent();
+    }
+
+    @Override
+    public boolean remove(final Object key, final Object value) {
+        return replaceIfSame(key, value, null);
+    }
+
+    @Override
+    public boolean replace(final K key, final V expected, final V value) {
+        return replaceIfSame(key, expected, Objects.requireNonNull(value, "value"));
+    }
+
+    /** Removes the entry if {@code value} is null. */
+    private boolean replaceIfSame(final Object key, final Object expected, final V value) {
+        final BlockingCall<K, V> call = call();
+        return ifStorable(call, key)
+                .map(encoded -> call.update(
+                        encoded,
+                        current -> current != null && has(call, current, expected)
+                                ? Decision.of(change(call, encoded, value), true)
+                                : Decision.of(null, false)))
+                .orElse(false);
+    }
+
+    @Override
+    public V compute(final K key, final BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        final BlockingCall<K, V> call = call();
+        final EncodedKey encoded = keyOf(call, key);
+        return call.update(encoded, current -> {
+            final V before = current == null ? null : call.codec().value(current);
+            return decision(call, encoded, current, function.apply(key, before));
+        });
+    }
+
+    @Override
+    public V computeIfAbsent(final K key, final Function<? super K, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        final BlockingCall<K, V> call = call();
+        final EncodedKey encoded = keyOf(call, key);
+        // Readers of an entry that exists do not wait for each other.
+        final Optional<Stored> present = call.find(encoded);
+        return present.isPresent()
+                ? call.codec().value(present.get())
+                : call.update(
+                        encoded,
+                        current -> current == null
+                                ? decision(call, encoded, null, function.apply(key))
+                                : Decision.of(null, call.codec().value(current)));
+    }
+
+    private Decision<V> decision(
+            final BlockingCall<K, V> call, final EncodedKey key, final Stored current, final V value) {
+        return Decision.of(current == null && value == null ? null : change(call, key, value), value);
+    }
+
+    @Override
+    public V computeIfPresent(final K key, final BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        return compute(key, (same, before) -> before == null ? null : function.apply(key, before));
+    }
+
+    @Override
+    public V merge(final K key, final V value, final BiFunction<? super V, ? super V, ? extends V> function) {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(function, "function");
+        return compute(key, (same, before) -> before == null ? value : function.apply(before, value));
+    }
+
+    @Override
+    public void putAll(final Map<? extends K, ? extends V> entries) {
+        new Batches<>(this).putAll(entries);
+    }
+
+    @Override
+    public void clear() {
+        new Batches<>(this).clear();
+    }
+
+    @Override
+    public void replaceAll(final BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        new Batches<>(this)
+                .replaceAll(entry -> Objects.requireNonNull(function.apply(entry.getKey(), entry.getValue()), "value"));
+    }
+
+    @Override
+    public Set<Map.Entry<K, V>> entrySet() {
+        return new MapViews<>(this).entries();
+    }
+
+    @Override
+    public Set<K> keySet() {
+        return new MapViews<>(this).keys();
+    }
+
+    @Override
+    public Collection<V> values() {
+        return new MapViews<>(this).values();
+    }
+
+    private Stored swap(final BlockingCall<K, V> call, final EncodedWrites write) {
+        return BlockingCall.formerOf(call.write(write.wantingFormer()));
+    }
+
+    private Optional<Stored> find(final BlockingCall<K, V> call, final Object key) {
+        return ifStorable(call, key).flatMap(call::find);
+    }
+
+    private boolean has(final BlockingCall<K, V> call, final Stored entry, final Object value) {
+        return Sought.one(call.codec().values(), value).matches(entry.value());
+    }
+
+    /** Empty for a key that cannot be in the map. */
+    private Optional<EncodedKey> ifStorable(final BlockingCall<K, V> call, final Object key) {
+        Objects.requireNonNull(key, "key");
+        try {
+            return Optional.of(call.codec().key(cast(key)));
+        } catch (final UnsendableMessageException neverStored) {
+            return Optional.empty();
+        }
+    }
+
+    private EncodedKey keyOf(final BlockingCall<K, V> call, final K key) {
+        Objects.requireNonNull(key, "key");
+        final EntryCodec<K, V> codec = call.codec();
+        return Refusals.encoded(() -> codec.key(key));
+    }
+
+    private Change change(final BlockingCall<K, V> call, final EncodedKey key, final V value) {
+        return Refusals.encoded(() -> call.codec().putOrRemove(key, value));
+    }
+
+    private EncodedWrites encode(final BlockingCall<K, V> call, final Write<K, V> write) {
+        return encode(call, keyOf(call, write.key()), write);
+    }
+
+    private EncodedWrites encode(final BlockingCall<K, V> call, final EncodedKey key, final Write<K, V> write) {
+        return EncodedWrites.of(key, Refusals.encoded(() -> call.codec().change(key, write)));
+    }
+
+    @SuppressWarnings("unchecked") // the codec refuses a key of another type
+    private K cast(final Object key) {
+        return (K) key;
+    }
+}

@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.MapContent;
+import io.totemic.map.data.Stored;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The bytes under which a key may be stored. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
+ *
+ * @param bytes the canonical ones
+ * @param configured those of a build that uses the mapper settings of the application; null if they are the same
+ * @param former those of a build without capability 11; null if they are the same
+ * @param isExact whether this stands for the one entry under {@code bytes}, however those are spelled
+ */
+@InternalApi
+public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact) {
+    /** For the entry under these bytes. */
+    public static EncodedKey exactly(final Bytes stored) {
+        return new EncodedKey(stored, null, null, true);
+    }
+
+    /** The spellings that this node can compute. */
+    public Stream<Bytes> known() {
+        return Stream.of(bytes, configured, former).filter(Objects::nonNull).distinct();
+    }
+
+    /** Whether only the canonical bytes can matter in this state. */
+    public boolean isPlainIn(final MapContent state) {
+        return isExact
+                || (configured == null
+                        && former == null
+                        && state.spellings().othersOf(bytes).isEmpty());
+    }
+
+    /** The bytes under which the key has entries, the latest entry first. Usually there is at most one. */
+    public List<Bytes> storedIn(final MapContent state) {
+        return (isExact ? known() : Stream.concat(known(), state.spellings().othersOf(bytes).stream()))
+                .distinct()
+                .filter(key -> state.entries().containsKey(key))
+                .sorted(Comparator.comparing(
+                                (Bytes key) -> state.entries().get(key).version(), Comparator.reverseOrder())
+                        .thenComparing(Comparator.naturalOrder()))
+                .toList();
+    }
+
+    /** The entry of the key; the latest one if it has several. */
+    public Optional<Stored> in(final MapContent state) {
+        return isPlainIn(state)
+                ? Optional.ofNullable(state.entries().get(bytes))
+                : storedIn(state).stream().findFirst().map(key -> state.entries()
+                        .get(key));
+    }
+
+    /** The bytes for a new entry: those that the oldest build of the ring looks for. */
+    public Bytes createdOn(final Capabilities ring) {
+        if (ring.has(Capability.FIXED_KEYS)) {
+            return bytes;
+        }
+        return Objects.requireNonNullElse(ring.has(Capability.CANONICAL_KEYS) ? configured : former, bytes);
+    }
+}

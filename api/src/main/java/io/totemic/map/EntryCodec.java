@@ -1,0 +1,166 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.PayloadCodec;
+import io.totemic.UnreadableMessageException;
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.MapContent;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.payload.SerializedPayloads;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Converts the entries of a map between the types of the application and bytes. Arrays are copied on their way from and
+ * to a codec of the application, which may keep or return them.
+ *
+ * @param hasSpellings whether older builds may have written equal keys as different bytes
+ */
+@InternalApi
+public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean hasSpellings) {
+    public EncodedKey key(final K key) {
+        if (keys instanceof SerializedPayloads<K> own) {
+            final byte[] bytes = own.encodeKey(key);
+            if (!hasSpellings && key instanceof String) {
+                return new EncodedKey(Bytes.of(bytes), null, null, false);
+            }
+
+            return new EncodedKey(
+                    Bytes.of(bytes),
+                    own.configuredKey(key, bytes).map(Bytes::of).orElse(null),
+                    own.formerKey(key, bytes).map(Bytes::of).orElse(null),
+                    false);
+        }
+        return new EncodedKey(encode(keys, key), null, null, false);
+    }
+
+    public K key(final Bytes key) {
+        return decode(keys, key);
+    }
+
+    /** Empty if this node cannot read the key. */
+    public Optional<K> readableKey(final Bytes key) {
+        try {
+            return Optional.ofNullable(key(key));
+        } catch (final RuntimeException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    public V value(final Stored stored) {
+        return decode(values, stored.value());
+    }
+
+    public Entry<V> entry(final Stored stored) {
+        return new Entry<>(value(stored), stored.version());
+    }
+
+    /** The value of an entry that a change has just replaced or removed; null if there was none. */
+    V formerValue(final Stored former) {
+        try {
+            return former == null ? null : value(former);
+        } catch (final UnreadableMessageException e) {
+            throw new UnreadableMessageException(
+                    "the change was made, but the former value cannot be returned: " + e.getMessage(), e);
+        }
+    }
+
+    /** The canonical bytes of a stored key. */
+    public Bytes respell(final Bytes stored) {
+        try {
+            return Bytes.of(((SerializedPayloads<K>) keys).respell(stored.content()));
+        } catch (final RuntimeException | LinkageError | StackOverflowError noKeyOfThisNode) {
+            // This runs on the replica, which must apply the write whatever the classes of the application do.
+            return stored;
+        }
+    }
+
+    public EncodedWrites encode(final List<Write<K, V>> writes) {
+        final List<Change> changes = new ArrayList<>(writes.size());
+        final List<EncodedKey> encoded = new ArrayList<>(writes.size());
+        for (final Write<K, V> write : writes) {
+            final EncodedKey key = key(write.key());
+            encoded.add(key);
+            changes.add(change(key, write));
+        }
+        return new EncodedWrites(changes, encoded, false, true);
+    }
+
+    /** One change, for a key that has been encoded before. */
+    Change change(final EncodedKey key, final Write<K, V> write) {
+        return new Change(
+                key.bytes(),
+                write.condition(),
+                write.action(),
+                write.value() == null ? null : encode(values, write.value()),
+                write.lifetime().ticks(),
+                write.lifetime().isWhileHere());
+    }
+
+    /** Writes the value without a lifetime, or removes the entry if the value is null. */
+    Change putOrRemove(final EncodedKey key, final V value) {
+        return value == null
+                ? Change.of(key.bytes(), Condition.ANY, Change.Action.REMOVE, null)
+                : Change.of(key.bytes(), Condition.ANY, Change.Action.PUT, encode(values, value));
+    }
+
+    static <T> Bytes encode(final PayloadCodec<T> codec, final T value) {
+        final byte[] bytes = codec.encode(value);
+        return Bytes.of(codec instanceof SerializedPayloads<T> ? bytes : bytes.clone());
+    }
+
+    static <T> T decode(final PayloadCodec<T> codec, final Bytes bytes) {
+        return codec.decode(
+                codec instanceof SerializedPayloads<T>
+                        ? bytes.content()
+                        : bytes.content().clone());
+    }
+
+    public Optional<Entry<V>> find(final EncodedKey key, final MapContent map) {
+        return key.in(map).map(this::entry);
+    }
+
+    /** The entry for which a condition does not hold. */
+    public Optional<Entry<V>> unmet(final K key, final MapResult.Unmet unmet) {
+        try {
+            return Optional.ofNullable(unmet.current()).map(this::entry);
+        } catch (final RuntimeException e) {
+            throw new NotDoneException(
+                    Reason.REFUSED,
+                    "the condition for key " + key + " does not hold, and its entry cannot be read here: "
+                            + e.getMessage());
+        }
+    }
+
+    public static String textOf(final Object prefix) {
+        if (prefix instanceof String text) {
+            return text;
+        }
+        throw new IllegalArgumentException("only keys that are strings have a prefix");
+    }
+
+    /** Empty unless this process reads the key as a string. */
+    public Optional<String> textAt(final Bytes key) {
+        return readableKey(key).filter(String.class::isInstance).map(String.class::cast);
+    }
+
+    public Stream<Bytes> keysStartingWith(final K prefix, final MapContent map) {
+        final String text = textOf(prefix);
+        final Predicate<Bytes> matches =
+                key -> textAt(key).filter(found -> found.startsWith(text)).isPresent();
+        // Pekko writes a string as a fixed header and UTF-8, so those with one prefix are neighbours.
+        return keys instanceof SerializedPayloads<K>
+                ? map.entries().tailMap(key(prefix).bytes()).keySet().stream().takeWhile(matches)
+                : map.entries().keySet().stream().filter(matches);
+    }
+}

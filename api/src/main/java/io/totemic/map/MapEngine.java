@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.Engines;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.Usage;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** Opens the replicas of maps. */
+@InternalApi
+public interface MapEngine {
+
+    static MapEngine get() {
+        return Engines.create(MapEngine.class, "io.totemic.map.engine.MapType");
+    }
+
+    /** What {@link MapSettings} say. The engine adds its codecs to {@code replication}. */
+    record Choices<K, V>(
+            EntryCodec<K, V> codec,
+            long limitBytes,
+            Duration timeout,
+            ReplicationSettings<?, ?> replication,
+            Usage usage,
+            boolean hasDirectCallbacks) {}
+
+    /** The way to the replica of this node. */
+    interface LocalStore<K, V> extends MapStore<K, V> {
+        ActorRef<Command<K, V>> actor();
+
+        Snapshot<K, V> latest();
+
+        @Override
+        CompletionStage<Done> destroy();
+
+        CompletionStage<Done> whenStopped();
+    }
+
+    <K, V> LocalStore<K, V> open(TotemicNode node, String name, Choices<K, V> choices);
+
+    <K, V> Behavior<Command<K, V>> create(TotemicNode node, String name, Choices<K, V> choices);
+
+    /** Node and codec are null if only the actor knows them. */
+    <K, V> LocalStore<K, V> attach(
+            ActorRef<Command<K, V>> actor, TotemicNode node, EntryCodec<K, V> codec, Duration timeout);
+}

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.replicated.StateKind;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A map of encoded entries: the replica of a node, or the way of a client to its node. Calls are made in their order.
+ * The functions that they take run on a thread that may block, and so do the callbacks of their futures. Safe from any
+ * thread.
+ *
+ * <p>Keys and writes come as suppliers, because a node may learn its codec only from its actor.
+ */
+@InternalApi
+public interface MapStore<K, V> {
+
+    StateKind KIND = StateKind.of("map");
+
+    /** Null until the store knows it, which is before it answers a call. */
+    EntryCodec<K, V> codec();
+
+    CompletionStage<Optional<Entry<V>>> get(Supplier<EncodedKey> key);
+
+    CompletionStage<Snapshot<K, V>> read();
+
+    <T> CompletionStage<T> write(Supplier<EncodedWrites> writes, Function<MapResult, T> result);
+
+    /** The function receives null if there is no entry. */
+    <T> CompletionStage<T> update(Supplier<EncodedKey> key, Function<Stored, Decision<T>> function);
+
+    /** Begins a call of a thread that waits, for no longer than the timeout of the map and than {@code limit}. */
+    BlockingCall<K, V> blocking(Duration limit);
+
+    Subscription watch(Supplier<EncodedKey> key, Consumer<Optional<Entry<V>>> listener);
+
+    Subscription watchPrefix(K prefix, BiConsumer<K, Optional<Entry<V>>> listener);
+
+    CompletionStage<?> destroy();
+
+    boolean isClosed();
+
+    void close();
+}

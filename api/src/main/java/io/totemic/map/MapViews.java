@@ -1,0 +1,224 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.UnreadableMessageException;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Stored;
+import java.util.AbstractCollection;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** The entries, keys and values of a {@link BlockingMap} as collections. Each decodes only what it hands out. */
+final class MapViews<K, V> {
+    private final BlockingMap<K, V> map;
+
+    MapViews(final BlockingMap<K, V> map) {
+        this.map = map;
+    }
+
+    Set<Map.Entry<K, V>> entries() {
+        return new SetView<Map.Entry<K, V>>(entry -> entry) {
+            @Override
+            public boolean contains(final Object other) {
+                return other instanceof Map.Entry<?, ?> entry
+                        && entry.getKey() != null
+                        && map.contains(entry.getKey(), entry.getValue());
+            }
+
+            @Override
+            public boolean remove(final Object other) {
+                return other instanceof Map.Entry<?, ?> entry
+                        && entry.getKey() != null
+                        && map.remove(entry.getKey(), entry.getValue());
+            }
+
+            @Override
+            Predicate<StoredEntry<K, V>> among(final Collection<?> others, final EntryCodec<K, V> codec) {
+                // By the form of the key, which also works for keys without equals.
+                final Map<Bytes, List<Object>> values = new HashMap<>();
+                final Sought<K> keys = new Sought<>(codec.keys(), List.of());
+                for (final Object other : others) {
+                    if (other instanceof Map.Entry<?, ?> entry) {
+                        keys.formOf(entry.getKey())
+                                .ifPresent(form -> values.computeIfAbsent(form, same -> new ArrayList<>())
+                                        .add(entry.getValue()));
+                    }
+                }
+                return entry -> keys.formOf(entry.getKey())
+                        .map(values::get)
+                        .filter(some -> new Sought<>(codec.values(), some)
+                                .matches(entry.stored().value(), entry.getValue()))
+                        .isPresent();
+            }
+        };
+    }
+
+    Set<K> keys() {
+        return new SetView<K>(StoredEntry::getKey) {
+            @Override
+            public boolean contains(final Object key) {
+                return map.containsKey(key);
+            }
+
+            @Override
+            public boolean remove(final Object key) {
+                return map.delete(key);
+            }
+
+            @Override
+            Predicate<StoredEntry<K, V>> among(final Collection<?> others, final EntryCodec<K, V> codec) {
+                final Sought<K> sought = new Sought<>(codec.keys(), others);
+                return entry -> sought.matches(entry.bytes(), entry.getKey());
+            }
+        };
+    }
+
+    Collection<V> values() {
+        return new View<V>(StoredEntry::getValue) {
+            @Override
+            public boolean contains(final Object value) {
+                return map.containsValue(value);
+            }
+
+            @Override
+            public boolean remove(final Object value) {
+                final BlockingCall<K, V> call = map.call();
+                final Sought<V> sought = Sought.one(call.codec().values(), value);
+                return call.readInOrder().state().entries().entrySet().stream()
+                        .filter(entry -> sought.matches(entry.getValue().value()))
+                        .map(entry -> EncodedKey.exactly(entry.getKey()))
+                        .anyMatch(key -> call.update(
+                                key,
+                                current -> current != null && sought.matches(current.value())
+                                        ? Decision.of(call.codec().putOrRemove(key, null), true)
+                                        : Decision.of(null, false)));
+            }
+
+            @Override
+            Predicate<StoredEntry<K, V>> among(final Collection<?> others, final EntryCodec<K, V> codec) {
+                final Sought<V> sought = new Sought<>(codec.values(), others);
+                return entry -> sought.matches(entry.stored().value(), entry.getValue());
+            }
+        };
+    }
+
+    private abstract class View<E> extends AbstractCollection<E> {
+        private final Function<StoredEntry<K, V>, E> element;
+
+        private View(final Function<StoredEntry<K, V>, E> element) {
+            this.element = element;
+        }
+
+        /** Tests whether the element of an entry is one of these. Throws if it cannot be read. */
+        abstract Predicate<StoredEntry<K, V>> among(Collection<?> others, EntryCodec<K, V> codec);
+
+        @Override
+        public int size() {
+            return map.size();
+        }
+
+        @Override
+        public void clear() {
+            map.clear();
+        }
+
+        @Override
+        public boolean removeIf(final Predicate<? super E> test) {
+            Objects.requireNonNull(test, "test");
+            return new Batches<>(map).removeIf(entry -> test.test(element.apply(entry)));
+        }
+
+        @Override
+        public boolean removeAll(final Collection<?> others) {
+            final Predicate<StoredEntry<K, V>> isAmong =
+                    among(others, map.call().codec());
+            return new Batches<>(map).removeIf(entry -> {
+                try {
+                    return isAmong.test(entry);
+                } catch (final UnreadableMessageException noneOfThem) {
+                    return false;
+                }
+            });
+        }
+
+        /** What this node cannot read is not removed unseen. */
+        @Override
+        public boolean retainAll(final Collection<?> others) {
+            return new Batches<>(map).removeIf(among(others, map.call().codec()).negate());
+        }
+
+        /** Without a size, which would be that of another moment. */
+        @Override
+        public Spliterator<E> spliterator() {
+            return Spliterators.spliteratorUnknownSize(iterator(), Spliterator.CONCURRENT | Spliterator.NONNULL);
+        }
+
+        /** After an element that cannot be read, it can remove that entry, or go on. */
+        @Override
+        public Iterator<E> iterator() {
+            final BlockingCall<K, V> first = map.call();
+            final Iterator<Map.Entry<Bytes, Stored>> entries =
+                    first.readInOrder().state().entries().entrySet().iterator();
+            final EntryCodec<K, V> codec = first.codec();
+            return new Iterator<>() {
+                private EncodedKey last;
+
+                @Override
+                public boolean hasNext() {
+                    return entries.hasNext();
+                }
+
+                @Override
+                public E next() {
+                    final Map.Entry<Bytes, Stored> next = entries.next();
+                    last = EncodedKey.exactly(next.getKey());
+                    return element.apply(new StoredEntry<>(map, codec, next.getKey(), next.getValue()));
+                }
+
+                @Override
+                public void remove() {
+                    if (last == null) {
+                        throw new IllegalStateException("next() has not been called since");
+                    }
+                    map.call().write(EncodedWrites.of(last, codec.putOrRemove(last, null)));
+                    last = null;
+                }
+            };
+        }
+    }
+
+    /** A view with the {@code equals} and {@code hashCode} of a set. */
+    private abstract class SetView<E> extends View<E> implements Set<E> {
+
+        private SetView(final Function<StoredEntry<K, V>, E> element) {
+            super(element);
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            try {
+                return other == this || (other instanceof Set<?> set && set.size() == size() && containsAll(set));
+            } catch (final ClassCastException | NullPointerException neverStored) {
+                return false;
+            }
+        }
+
+        @Override
+        public int hashCode() {
+            return stream().mapToInt(Objects::hashCode).sum();
+        }
+    }
+}

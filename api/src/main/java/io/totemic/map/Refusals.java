@@ -1,0 +1,73 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.UnsendableMessageException;
+import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.Role;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Says what it means for the caller of a map, queue or topic that its replica has not done something. */
+@InternalApi
+public final class Refusals {
+
+    private Refusals() {}
+
+    /** The reply for an answer that is not {@code Done}, by a replica in this role. */
+    public static <K, V> NotDone<K, V> of(final Answer<?> answer, final Role role) {
+        if (answer instanceof TryAgain<?> again) {
+            return new NotDone<>(role == Role.FORGOTTEN ? Reason.FORGOTTEN : Reason.NOT_READY, again.reason());
+        }
+        if (answer instanceof Refused<?> refused) {
+            return new NotDone<>(Reason.REFUSED, refused.reason());
+        }
+        return answer instanceof ReplicatedStateMachine.Unknown<?> unknown
+                ? new NotDone<>(Reason.UNKNOWN, unknown.reason())
+                : new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node");
+    }
+
+    /** What a call with that answer fails with. */
+    public static NotDoneException failure(final Answer<?> answer, final Role role) {
+        return failure(of(answer, role));
+    }
+
+    public static NotDoneException failure(final NotDone<?, ?> notDone) {
+        return new NotDoneException(notDone.reason(), notDone.explanation());
+    }
+
+    /** Runs a codec, and refuses the call if it throws. */
+    public static <T> T encoded(final Supplier<T> encode) {
+        try {
+            return encode.get();
+        } catch (final RuntimeException e) {
+            throw failure(of(e));
+        }
+    }
+
+    /** The reply if a codec has thrown. */
+    public static <K, V> NotDone<K, V> of(final RuntimeException thrown) {
+        return new NotDone<>(
+                Reason.REFUSED,
+                thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown);
+    }
+
+    /** Makes a call that runs a codec. If that throws, the future fails. */
+    static <T> CompletionStage<T> unlessUnsendable(final Supplier<CompletionStage<T>> call) {
+        try {
+            return call.get();
+        } catch (final RuntimeException ofCodec) {
+            final Reply<T> refused = new Reply<>();
+            refused.fail(failure(of(ofCodec)));
+            return refused;
+        }
+    }
+}

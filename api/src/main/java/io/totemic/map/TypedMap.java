@@ -1,0 +1,194 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.async.Deadline;
+import io.totemic.map.data.Fence;
+import io.totemic.map.data.MapResult;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** The map of nodes and clients alike: it checks and encodes each call, and decodes the answer of its store. */
+@InternalApi
+public sealed class TypedMap<K, V> implements SharedMap<K, V> permits ReplicatedMap {
+
+    private final MapStore<K, V> store;
+
+    public TypedMap(final MapStore<K, V> store) {
+        this.store = store;
+    }
+
+    /** Encodes now if the codec is known, because the caller may change its objects after the call. */
+    private <A> Supplier<A> encoded(final Function<EntryCodec<K, V>, A> encode) {
+        if (store.codec() == null) {
+            return () -> encode.apply(store.codec());
+        }
+        final A bytes = encode.apply(store.codec());
+        return () -> bytes;
+    }
+
+    private Supplier<EncodedKey> keyOf(final K key) {
+        return encoded(codec -> codec.key(key));
+    }
+
+    final <T> CompletionStage<T> send(
+            final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<MapResult, T> result) {
+        return Refusals.unlessUnsendable(() -> store.write(encoded(encode), result));
+    }
+
+    private <T> CompletionStage<T> send(final List<Write<K, V>> writes, final Function<MapResult, T> result) {
+        return send(codec -> codec.encode(writes), result);
+    }
+
+    static Optional<Place> versionOf(final MapResult result) {
+        return result instanceof MapResult.Written written ? Optional.of(written.version()) : Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<Optional<Entry<V>>> get(final K key) {
+        Objects.requireNonNull(key, "key");
+        return Refusals.unlessUnsendable(() -> store.get(keyOf(key)));
+    }
+
+    @Override
+    public CompletionStage<Snapshot<K, V>> read() {
+        return store.read();
+    }
+
+    @Override
+    public CompletionStage<Place> put(final K key, final V value) {
+        return put(key, value, Lifetime.FOREVER);
+    }
+
+    @Override
+    public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
+        return send(List.of(Write.put(key, value).withLifetime(lifetime)), result -> versionOf(result)
+                .orElseThrow());
+    }
+
+    @Override
+    public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value) {
+        return putIfAbsent(key, value, Lifetime.FOREVER);
+    }
+
+    @Override
+    public CompletionStage<Optional<Entry<V>>> putIfAbsent(final K key, final V value, final Lifetime lifetime) {
+        return send(
+                List.of(Write.put(key, value).ifAbsent().withLifetime(lifetime)),
+                result ->
+                        result instanceof MapResult.Unmet unmet ? store.codec().unmet(key, unmet) : Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Optional<Place>> replace(final K key, final Place version, final V value) {
+        return write(List.of(Write.put(key, value).ifVersion(version)));
+    }
+
+    @Override
+    public CompletionStage<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
+        return change(key, function, UnaryOperator.identity());
+    }
+
+    @Override
+    public CompletionStage<Entry<V>> updateKeepingTtl(
+            final K key, final Lifetime ifNew, final Function<Optional<V>, V> function) {
+        Objects.requireNonNull(ifNew, "ifNew");
+        return change(key, function, put -> put.withLifetime(ifNew).keepingTtl());
+    }
+
+    private CompletionStage<Entry<V>> change(
+            final K key, final Function<Optional<V>, V> function, final UnaryOperator<Write<K, V>> withLifetime) {
+        Objects.requireNonNull(key, "key");
+        Objects.requireNonNull(function, "function");
+        return Refusals.unlessUnsendable(() -> {
+            final Supplier<EncodedKey> encoded = keyOf(key);
+            return store.update(encoded, current -> {
+                final V value = function.apply(Optional.ofNullable(current).map(store.codec()::value));
+                final Write<K, V> put = withLifetime.apply(Write.put(key, value));
+                return new Decision<>(
+                        Refusals.encoded(() -> store.codec().change(encoded.get(), put)),
+                        version -> new Entry<>(value, version));
+            });
+        });
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove(final K key) {
+        return send(List.of(Write.<K, V>remove(key).ifPresent()), MapResult.Written.class::isInstance);
+    }
+
+    @Override
+    public CompletionStage<Boolean> remove(final K key, final Place version) {
+        return send(List.of(Write.<K, V>remove(key).ifVersion(version)), MapResult.Written.class::isInstance);
+    }
+
+    @Override
+    public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
+        return send(List.copyOf(writes), TypedMap::versionOf);
+    }
+
+    @Override
+    public Optional<Place> writeAndWait(final List<Write<K, V>> writes, final Duration limit) {
+        final List<Write<K, V>> copy = List.copyOf(writes);
+        final BlockingCall<K, V> call = store.blocking(Deadline.checked(limit));
+        final EntryCodec<K, V> codec = call.codec();
+        return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+    }
+
+    @Override
+    public FencedMap<K, V> fencedBy(final String name, final Place token) {
+        return new FencedMap<>(this, name, token);
+    }
+
+    @Override
+    public CompletionStage<?> removeFence(final String name) {
+        final Fence removal = Fence.removalOf(name);
+        return send(codec -> codec.encode(List.of()).fencedBy(removal), result -> null);
+    }
+
+    @Override
+    public Subscription watch(final K key, final Consumer<Optional<Entry<V>>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return store.watch(keyOf(Objects.requireNonNull(key, "key")), listener);
+    }
+
+    @Override
+    public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return store.watchPrefix(prefix, listener);
+    }
+
+    @Override
+    public ConcurrentMap<K, V> asMap() {
+        return new BlockingMap<>(() -> store.blocking(ChronoUnit.FOREVER.getDuration()));
+    }
+
+    @Override
+    public CompletionStage<?> destroy() {
+        return store.destroy();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return store.isClosed();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

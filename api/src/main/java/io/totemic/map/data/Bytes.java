@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.data;
+
+import java.util.Arrays;
+
+/** An encoded key or value, which is compared by its content. That must not be modified. */
+public record Bytes(byte[] content) implements Comparable<Bytes> {
+
+    /** These bytes, which must not be modified any more. */
+    public static Bytes of(final byte[] content) {
+        return new Bytes(content);
+    }
+
+    /** Number of bytes. */
+    public int length() {
+        return content.length;
+    }
+
+    /** The first bytes, or all if there are no more than that. */
+    public Bytes first(final int count) {
+        return count >= content.length ? this : of(Arrays.copyOf(content, count));
+    }
+
+    @Override
+    public int compareTo(final Bytes other) {
+        return Arrays.compareUnsigned(content, other.content);
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof Bytes bytes && Arrays.equals(content, bytes.content);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(content);
+    }
+
+    @Override
+    public String toString() {
+        return content.length + " bytes " + Integer.toHexString(hashCode());
+    }
+}

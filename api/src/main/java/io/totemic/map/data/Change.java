@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.data;
+
+import java.util.List;
+
+/**
+ * A change of one entry.
+ *
+ * @param value null unless the action writes one
+ * @param ticks number of full ticks for which the entry lives at least; {@link #FOR_EVER} if time does not remove it
+ * @param isOwned whether the entry ends with the replica that writes it
+ */
+public record Change(Bytes key, Condition condition, Action action, Bytes value, long ticks, boolean isOwned) {
+
+    /** An entry with this lifetime is not removed by time. */
+    public static final long FOR_EVER = 0;
+
+    /** A change that writes no lifetime. */
+    public static Change of(final Bytes key, final Condition condition, final Action action, final Bytes value) {
+        return new Change(key, condition, action, value, FOR_EVER, false);
+    }
+
+    /** Whether one of these changes may write an entry that time removes. */
+    public static boolean isAnyTimed(final List<Change> changes) {
+        for (final Change change : changes) {
+            if (change.ticks != FOR_EVER) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The same change under other bytes. */
+    public Change withKey(final Bytes other) {
+        return new Change(other, condition, action, value, ticks, isOwned);
+    }
+
+    /** The same change, provided that the entry is still this one; null stands for no entry. */
+    public Change ifStill(final Stored current) {
+        final Condition same = current == null ? Condition.ABSENT : Condition.version(current.version());
+        return new Change(key, same, action, value, ticks, isOwned);
+    }
+
+    /** The same change with a longer lifetime, if time removes its entry. */
+    public Change withSpareTicks(final int spare) {
+        return ticks == FOR_EVER ? this : new Change(key, condition, action, value, ticks + spare, isOwned);
+    }
+
+    /** What happens to the entry. */
+    public enum Action {
+        /** Writes the value. */
+        PUT,
+        /** Removes the entry, if there is one. */
+        REMOVE,
+        /** Gives the entry, if there is one, a new lifetime. Its value and version remain. */
+        TOUCH,
+        /** Changes nothing: only the condition counts. */
+        CHECK,
+        /** Writes the value. An entry that exists keeps its lifetime. */
+        PUT_KEEPING_LIFETIME
+    }
+}

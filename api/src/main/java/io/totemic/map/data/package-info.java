@@ -1,0 +1,7 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+
+/** The plain values that the facade of a map, its core and the client protocol share. Internal. */
+package io.totemic.map.data;

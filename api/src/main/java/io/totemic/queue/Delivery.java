@@ -1,0 +1,46 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.data.Bytes;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * An encoded job with its consumer.
+ *
+ * @param verdict true when the acknowledgement is stored, and false when the claim is lost. It stays open after any
+ *     other end, and completes on a thread that must not be held up.
+ */
+@InternalApi
+public record Delivery(
+        JobClaim claim,
+        Bytes value,
+        int attempt,
+        long dueMs,
+        LongSupplier skipped,
+        CompletableFuture<Boolean> verdict,
+        Line line) {
+
+    /** The way back to the queue. */
+    public interface Line {
+        /** Called exactly once, also after a loss, because the slot is taken until then. */
+        void end(JobClaim claim, Ending ending, String error);
+
+        CompletionStage<Boolean> extend(JobClaim claim, int seconds);
+    }
+
+    public void end(final Ending ending, final String error) {
+        line.end(claim, ending, error);
+    }
+
+    public boolean isLost() {
+        return !verdict.getNow(true);
+    }
+}

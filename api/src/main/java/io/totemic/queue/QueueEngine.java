@@ -1,0 +1,27 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue;
+
+import io.totemic.Engines;
+import io.totemic.PayloadCodec;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+
+/** Opens the replicas of queues. */
+@InternalApi
+public interface QueueEngine {
+
+    static QueueEngine get() {
+        return Engines.create(QueueEngine.class, "io.totemic.queue.engine.QueueType");
+    }
+
+    /** What {@link QueueSettings} say. */
+    record Choices(PayloadCodec<?> codec, long limitBytes, Duration timeout, Optional<InstantSource> clock) {}
+
+    QueueStore open(TotemicNode node, String group, Choices choices);
+}

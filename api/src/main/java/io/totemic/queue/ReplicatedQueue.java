@@ -1,0 +1,28 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue;
+
+import io.totemic.PayloadCodec;
+import io.totemic.TotemicNode;
+
+/** Opens a {@link WorkQueue} with settings of your own, on a real or a simulated node. */
+public final class ReplicatedQueue {
+
+    private ReplicatedQueue() {}
+
+    /**
+     * Opens the queue of this name. Open it once, and on each node that is no keeper.
+     *
+     * @throws IllegalArgumentException if the name has more than 114 bytes
+     * @throws IllegalStateException if the queue is open on this node already
+     */
+    public static <T> WorkQueue<T> open(final TotemicNode node, final String name, final QueueSettings<T> settings) {
+        final PayloadCodec<T> codec = settings.codec.apply(node);
+        final var choices = new QueueEngine.Choices(codec, settings.limitBytes, settings.timeout, settings.clock);
+        final QueueStore queue = QueueEngine.get().open(node, QueueStore.KIND.checkedGroupOf(name), choices);
+        final TotemicNode.Services services = node.services();
+        return new TypedQueue<>(name, queue, codec, services.callbacks(), services.handlers());
+    }
+}

@@ -1,0 +1,50 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.data;
+
+import io.totemic.map.data.Bytes;
+
+/**
+ * A job as its producer describes it.
+ *
+ * @param id null if the queue is to choose one
+ * @param delayS for so many seconds the job is not ready
+ * @param atMs null, or the instant before which the job is not ready
+ * @param schedule null unless the job is repeated
+ */
+public record NewJob(String id, Bytes value, int delayS, Long atMs, String schedule) {
+
+    public static final int VALUE_BYTES_MAX = 1024 * 1024;
+    public static final int TEXT_MAX = 200;
+
+    /** The ids that the queue chooses begin with this. */
+    public static final String OWN = ":";
+
+    /** The id of the dead copy of a repeated job begins with this. */
+    public static final String FAILED = OWN + "failed:";
+
+    public NewJob {
+        if (id != null && (id.isEmpty() || id.length() > TEXT_MAX || id.startsWith(OWN))) {
+            throw new IllegalArgumentException(
+                    "the id of a job must have 1 to " + TEXT_MAX + " characters, and not begin with " + OWN);
+        }
+        if (value == null || value.length() > VALUE_BYTES_MAX) {
+            throw new IllegalArgumentException("a job must have a value of at most " + VALUE_BYTES_MAX + " bytes");
+        }
+        if (delayS < 0 || (delayS > 0 ? 1 : 0) + (atMs == null ? 0 : 1) + (schedule == null ? 0 : 1) > 1) {
+            throw new IllegalArgumentException(
+                    "a job can have only one of a positive delay, an instant and a schedule");
+        }
+        if (schedule != null && (id == null || schedule.length() > TEXT_MAX)) {
+            throw new IllegalArgumentException(
+                    "a repeated job needs an id, and a schedule of at most " + TEXT_MAX + " characters");
+        }
+    }
+
+    /** As much of an error as a job keeps. */
+    public static String shortened(final String error) {
+        return error.substring(0, Math.min(error.length(), TEXT_MAX));
+    }
+}

@@ -1,0 +1,251 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.topic;
+
+import io.totemic.log.NodeLoggers;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.StoredEvent;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/**
+ * The position of one subscriber in a topic. It holds one page at most, so nothing queues up behind a slow subscriber.
+ * Any thread may ask for a turn. Turns run one at a time on the threads for callbacks, and own the plain fields.
+ */
+final class Cursor<T> implements Flow.Subscription {
+    static final Logger LOG = NodeLoggers.get("totemic.REPLICA");
+
+    /** What a subscriber has asked for. */
+    record Range(String topic, From from, Bytes prefix, Optional<Place> last) {
+        boolean includes(final Place place) {
+            return last.isEmpty() || place.compareTo(last.get()) <= 0;
+        }
+
+        boolean goesBeyond(final Place place) {
+            return last.isEmpty() || place.compareTo(last.get()) < 0;
+        }
+    }
+
+    private final TopicStore store;
+    private final Cursors all;
+    private final Range range;
+    private final Function<Bytes, T> decode;
+    private final Consumer<Place> onStarted;
+    private final AtomicLong demand = new AtomicLong();
+
+    /** Begins at 1, so that no turn runs before {@link #start} is done. */
+    private final AtomicInteger turnsAsked = new AtomicInteger(1);
+
+    private final Queue<Supplier<TopicEvent<T>>> unsent = new ArrayDeque<>();
+    private volatile boolean mayHaveMore;
+    private volatile Throwable failure;
+
+    /** Null when the subscription is over. */
+    private volatile Flow.Subscriber<? super TopicEvent<T>> subscriber;
+
+    /** The read that finds out when "now" is, which a client repeats until it is cancelled; otherwise null. */
+    private volatile CompletableFuture<Page> starting;
+
+    /** The end of the last page; null before the first. */
+    private Place position;
+
+    /** Null unless a page is awaited. */
+    private CompletableFuture<Page> reading;
+
+    private boolean isSubscribed;
+    private boolean hasLoggedUnreadable;
+
+    Cursor(
+            final TopicStore store,
+            final Cursors all,
+            final Range range,
+            final Function<Bytes, T> decode,
+            final Flow.Subscriber<? super TopicEvent<T>> subscriber,
+            final Consumer<Place> onStarted) {
+        this.store = store;
+        this.all = all;
+        this.range = range;
+        this.decode = decode;
+        this.subscriber = subscriber;
+        this.onStarted = onStarted;
+    }
+
+    /** Reads on the calling thread, so that the subscription begins before what that thread publishes next. */
+    void start() {
+        try {
+            all.add(this);
+            read();
+            if (range.from instanceof From.Now) {
+                starting = reading;
+            }
+        } catch (final IllegalStateException noRoom) {
+            failure = noRoom;
+        }
+        store.callbacks().execute(this::takeTurn);
+    }
+
+    void wake() {
+        mayHaveMore = true;
+        askForTurn();
+    }
+
+    @Override
+    public void request(final long count) {
+        if (count > 0) {
+            demand.accumulateAndGet(count, (open, more) -> open + more < 0 ? Long.MAX_VALUE : open + more);
+        } else {
+            failure = new IllegalArgumentException("non-positive subscription request: " + count + " (rule 3.9)");
+        }
+        askForTurn();
+    }
+
+    @Override
+    public void cancel() {
+        subscriber = null;
+        all.remove(this);
+        Optional.ofNullable(starting).ifPresent(read -> read.cancel(false));
+    }
+
+    private void askForTurn() {
+        if (turnsAsked.getAndIncrement() == 0) {
+            store.callbacks().execute(this::takeTurn);
+        }
+    }
+
+    private void takeTurn() {
+        final int asked = turnsAsked.get();
+        final Flow.Subscriber<? super TopicEvent<T>> to = subscriber;
+        try {
+            if (to != null) {
+                serve(to);
+            }
+        } catch (final Throwable thrown) {
+            cancel();
+            LOG.error("A subscriber of topic {} has failed, and its subscription is cancelled", range.topic, thrown);
+        }
+        if (turnsAsked.addAndGet(-asked) > 0) {
+            store.callbacks().execute(this::takeTurn);
+        }
+    }
+
+    /** Delivers one page at most, so that other callbacks get the thread in between. */
+    private void serve(final Flow.Subscriber<? super TopicEvent<T>> to) {
+        if (!isSubscribed) {
+            isSubscribed = true;
+            to.onSubscribe(this);
+        }
+        if (isOpen() && isReadDue()) {
+            read();
+        }
+        if (isOpen() && reading != null && reading.isDone()) {
+            takePage();
+        }
+        while (isOpen() && !unsent.isEmpty() && demand.get() > 0) {
+            demand.decrementAndGet();
+            to.onNext(unsent.remove().get());
+        }
+        if (subscriber != null) {
+            endOrGoOn(to);
+        }
+    }
+
+    private void endOrGoOn(final Flow.Subscriber<? super TopicEvent<T>> to) {
+        final Optional<String> ended = store.ended();
+        if (failure != null && ended.isEmpty()) {
+            cancel();
+            LOG.warn("A subscription to topic {} has ended: {}", range.topic, failure.getMessage());
+            to.onError(failure);
+        } else if (unsent.isEmpty() && position != null && !range.goesBeyond(position)) {
+            cancel();
+            to.onComplete();
+        } else if (ended.isPresent()) {
+            cancel();
+            to.onError(new NotDoneException(Reason.REFUSED, ended.get()));
+        } else if (isReadDue()) {
+            askForTurn();
+        }
+    }
+
+    private boolean isOpen() {
+        return subscriber != null && failure == null && !store.isClosed();
+    }
+
+    private boolean isReadDue() {
+        return mayHaveMore && reading == null && unsent.isEmpty();
+    }
+
+    private void read() {
+        mayHaveMore = false;
+        reading = store.read(position == null ? range.from : From.after(position), range.prefix);
+        if (!reading.isDone()) {
+            final var unused = reading.whenComplete((page, thrown) -> askForTurn());
+        }
+    }
+
+    private void takePage() {
+        final CompletableFuture<Page> done = reading;
+        reading = null;
+        starting = null;
+        try {
+            onPage(done.join());
+        } catch (final CancellationException cancelled) {
+            cancel();
+        } catch (final CompletionException e) {
+            if (!(e.getCause() instanceof NotDoneException notDone) || notDone.reason() == Reason.REFUSED) {
+                failure = e.getCause();
+            }
+        }
+    }
+
+    private void onPage(final Page page) {
+        if (position == null) {
+            onStarted.accept(page.after());
+        }
+        position = page.next();
+        if (page.hasMore()) {
+            mayHaveMore = true;
+        }
+        page.missedBefore()
+                .filter(before -> range.goesBeyond(page.after()) || range.includes(before))
+                .ifPresent(before -> unsent.add(() -> new TopicEvent.Missed<>(page.after(), before)));
+        for (final StoredEvent event : page.events()) {
+            if (range.includes(event.place())) {
+                unsent.add(() -> decoded(event));
+            }
+        }
+    }
+
+    private TopicEvent<T> decoded(final StoredEvent event) {
+        try {
+            return new TopicEvent.Published<>(
+                    event.place(), StoredEvent.textOf(event.key()), decode.apply(event.value()));
+        } catch (final Throwable ofCodec) {
+            if (!hasLoggedUnreadable) {
+                hasLoggedUnreadable = true;
+                LOG.warn(
+                        "Event {} of topic {} cannot be decoded. Each such event is a gap for this subscriber",
+                        event.place(),
+                        range.topic,
+                        ofCodec);
+            }
+            return new TopicEvent.Missed<>(Page.justBefore(event.place()), Page.justAfter(event.place()));
+        }
+    }
+}

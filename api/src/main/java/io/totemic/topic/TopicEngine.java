@@ -1,0 +1,32 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.topic;
+
+import io.totemic.Engines;
+import io.totemic.PayloadCodec;
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.topic.data.Retention;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Opens the replicas of topics. */
+@InternalApi
+public interface TopicEngine {
+
+    static TopicEngine get() {
+        return Engines.create(TopicEngine.class, "io.totemic.topic.engine.TopicType");
+    }
+
+    /** What {@link TopicSettings} say. The engine adds its codecs to {@code replication}. */
+    record Choices<T>(
+            PayloadCodec<T> codec,
+            Optional<Retention> retention,
+            Duration timeout,
+            ReplicationSettings<?, ?> replication) {}
+
+    <T> ReplicatedTopic<T> open(TotemicNode node, String name, Choices<T> choices);
+}

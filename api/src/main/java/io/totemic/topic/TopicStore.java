@@ -1,0 +1,62 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.topic;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.Subscription;
+import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.StateKind;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.StoredEvent;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/** A topic as bytes: the replica of a node, or the calls of a client. Safe from any thread. */
+@InternalApi
+public interface TopicStore {
+
+    StateKind KIND = StateKind.of("topic");
+    /** Completes on a thread that may block, as do the next two. */
+    CompletionStage<Place> publish(Bytes key, Bytes value);
+
+    CompletionStage<Place> lastPlace();
+
+    CompletionStage<Void> destroy();
+
+    /**
+     * Confirmed events, though perhaps not the latest. Completes on any thread. A failure with {@link Reason#REFUSED}
+     * is final; after any other, followers are told when to try again.
+     */
+    CompletableFuture<Page> read(From from, Bytes prefix);
+
+    /** Runs {@code onChanged} when a read may give more, or the topic has ended. It must only pass that on. */
+    Subscription follow(Runnable onChanged);
+
+    /** The threads for code of the application. */
+    Executor callbacks();
+
+    /** Why there will be no more events here. */
+    Optional<String> ended();
+
+    boolean isClosed();
+
+    void close();
+
+    /** Throws {@link NotDoneException} if the value is too large for an event. */
+    static Bytes checked(final Bytes value) {
+        if (value.length() > StoredEvent.VALUE_BYTES_MAX) {
+            throw new NotDoneException(
+                    Reason.REFUSED,
+                    "the value has " + value.length() + " bytes, and an event may have " + StoredEvent.VALUE_BYTES_MAX
+                            + ": publish a reference to it");
+        }
+        return value;
+    }
+}

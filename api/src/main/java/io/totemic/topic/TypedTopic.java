@@ -1,0 +1,122 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.topic;
+
+import io.totemic.PayloadCodec;
+import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Refusals;
+import io.totemic.map.Subscription;
+import io.totemic.map.data.Bytes;
+import io.totemic.payload.SerializedPayloads;
+import io.totemic.replicated.Place;
+import io.totemic.topic.data.StoredEvent;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+
+/** What the topics of nodes and clients share: the codec, and the subscribers. */
+@InternalApi
+public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
+    private final String name;
+    private final TopicStore store;
+    private final PayloadCodec<T> codec;
+    private final Cursors cursors;
+
+    public TypedTopic(final String name, final TopicStore store, final PayloadCodec<T> codec) {
+        this.name = name;
+        this.store = store;
+        this.codec = codec;
+        cursors = new Cursors(store);
+    }
+
+    @Override
+    public CompletionStage<Place> publish(final String key, final T value) {
+        final Bytes encodedKey = StoredEvent.keyOf(Objects.requireNonNull(key, "key"));
+        Objects.requireNonNull(value, "value");
+        try {
+            return store.publish(
+                    encodedKey, TopicStore.checked(Refusals.encoded(() -> Bytes.of(unshared(codec.encode(value))))));
+        } catch (final NotDoneException unsendable) {
+            final Reply<Place> refused = new Reply<>();
+            refused.fail(unsendable);
+            return refused;
+        }
+    }
+
+    private T decode(final Bytes value) {
+        return Objects.requireNonNull(codec.decode(unshared(value.content())), "the codec has returned null");
+    }
+
+    /** A codec of the application may keep or return its array. */
+    private byte[] unshared(final byte[] bytes) {
+        return codec instanceof SerializedPayloads<T> ? bytes : bytes.clone();
+    }
+
+    @Override
+    public Subscription subscribe(final From from, final String prefix, final TopicListener<? super T> listener) {
+        final Listening<T> subscriber = new Listening<>(name, Objects.requireNonNull(listener, "listener"));
+        final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
+        return cursor::cancel;
+    }
+
+    @Override
+    public TopicPublisher<T> publisher(final From from, final String prefix) {
+        final Cursor.Range endless = rangeOf(from, prefix);
+        return new TopicPublisher<>() {
+            @Override
+            public void subscribe(final Flow.Subscriber<? super TopicEvent<T>> subscriber) {
+                start(endless, subscriber, after -> {});
+            }
+
+            @Override
+            public Flow.Publisher<TopicEvent<T>> until(final Place last) {
+                final Cursor.Range range = new Cursor.Range(name, from, endless.prefix(), Optional.of(last));
+                return subscriber -> start(range, subscriber, after -> {});
+            }
+        };
+    }
+
+    private Cursor.Range rangeOf(final From from, final String prefix) {
+        return new Cursor.Range(
+                name,
+                Objects.requireNonNull(from, "from"),
+                StoredEvent.keyOf(Objects.requireNonNull(prefix, "prefix")),
+                Optional.empty());
+    }
+
+    private Cursor<T> start(
+            final Cursor.Range range,
+            final Flow.Subscriber<? super TopicEvent<T>> subscriber,
+            final Consumer<Place> onStarted) {
+        final Cursor<T> cursor = new Cursor<>(
+                store, cursors, range, this::decode, Objects.requireNonNull(subscriber, "subscriber"), onStarted);
+        cursor.start();
+        return cursor;
+    }
+
+    @Override
+    public CompletionStage<Place> lastPlace() {
+        return store.lastPlace();
+    }
+
+    @Override
+    public CompletionStage<Void> destroy() {
+        return store.destroy();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return store.isClosed();
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

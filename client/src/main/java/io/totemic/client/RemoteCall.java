@@ -1,0 +1,98 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.map.BlockingCall;
+import io.totemic.map.Decision;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.EntryCodec;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.Snapshot;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Function;
+
+/** A blocking call of a client. The store ends each request at its deadline, so no wait here needs another one. */
+record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingCall<K, V> {
+
+    @Override
+    public EntryCodec<K, V> codec() {
+        return store.codec();
+    }
+
+    @Override
+    public Optional<Stored> find(final EncodedKey key) {
+        return await(store.get(key, terms));
+    }
+
+    @Override
+    public int size() {
+        return await(store.size(terms));
+    }
+
+    @Override
+    public Snapshot<K, V> readInOrder() {
+        return await(store.listAll(terms));
+    }
+
+    @Override
+    public MapResult write(final EncodedWrites writes) {
+        return await(store.write(writes, terms));
+    }
+
+    @Override
+    public List<MapResult> writeEach(final List<EncodedWrites> all) {
+        final List<CompletableFuture<MapResult>> sent =
+                all.stream().map(writes -> store.write(writes, terms)).toList();
+        try {
+            return sent.stream().map(RemoteCall::await).toList();
+        } finally {
+            sent.forEach(each -> each.cancel(false));
+        }
+    }
+
+    @Override
+    public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
+        final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
+        final CompletableFuture<T> result = store.updates.add(key, terms, steps::add, function);
+        final var unused = result.whenComplete((value, failure) -> steps.add(() -> {}));
+        try {
+            while (!result.isDone()) {
+                steps.take().run();
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return await(result);
+    }
+
+    private static <T> T await(final CompletableFuture<T> future) {
+        try {
+            return future.get();
+        } catch (final InterruptedException e) {
+            future.cancel(false);
+            Thread.currentThread().interrupt();
+            throw new NotDoneException(Reason.UNKNOWN, "the thread was interrupted");
+        } catch (final ExecutionException e) {
+            if (e.getCause() instanceof NotDoneException notDone) {
+                // The stack of the caller says more than that of the connection.
+                throw (NotDoneException) notDone.fillInStackTrace();
+            }
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new CompletionException(e.getCause());
+        }
+    }
+}

@@ -1,0 +1,20 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.async.LockScope;
+
+/**
+ * The terms of a call.
+ *
+ * @param isBlocking whether a thread waits for the call, which is then never refused for lack of room
+ * @param scope the locks that were held at the call, which guard all its writes, however late they are sent
+ */
+record Terms(long deadlineNs, boolean isBlocking, LockScope scope) {
+    /** Of a call that writes nothing for the application. */
+    Terms(final long deadlineNs, final boolean isBlocking) {
+        this(deadlineNs, isBlocking, LockScope.NONE);
+    }
+}

@@ -1,0 +1,104 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.memory;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.budget.Fill;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** The part of one replica in the budget of its node. Called only by the actor of that replica. */
+@InternalApi
+public final class Account implements AutoCloseable {
+    private final StateBudget budget;
+    private final String group;
+    private final boolean isDurable;
+    private final int windowBytes;
+    private final Runnable onTailTooLong;
+    private final Alarm alarm = new Alarm();
+    private final AtomicBoolean isTailRequested = new AtomicBoolean();
+    private volatile Footprint footprint = Footprint.NONE;
+    private boolean isServing;
+    private boolean isClosed;
+
+    Account(
+            final StateBudget budget,
+            final String group,
+            final boolean isDurable,
+            final int windowBytes,
+            final Runnable onTailTooLong) {
+        this.isDurable = isDurable;
+        this.budget = budget;
+        this.group = group;
+        this.windowBytes = windowBytes;
+        this.onTailTooLong = onTailTooLong;
+    }
+
+    String group() {
+        return group;
+    }
+
+    Footprint footprint() {
+        return footprint;
+    }
+
+    void askToTrimTail() {
+        if (!isTailRequested.getAndSet(true)) {
+            onTailTooLong.run();
+        }
+    }
+
+    /** Whether the budget has asked for {@link #allowTail} since the last call. */
+    public boolean takeTailRequest() {
+        return isTailRequested.get() && isTailRequested.getAndSet(false);
+    }
+
+    /** By how much the replica may lag behind the ring. */
+    public int windowBytes() {
+        return windowBytes;
+    }
+
+    /** The state has this size now. */
+    public void update(final Footprint now, final boolean isNowServing) {
+        if (isClosed) {
+            return;
+        }
+        final Footprint before = footprint;
+        footprint = now;
+        if (now.heapBytes() != before.heapBytes() || isNowServing != isServing) {
+            budget.onChanged(group, before, now, Boolean.compare(isNowServing, isServing));
+            isServing = isNowServing;
+        }
+        if (alarm.isDue(now.bytes(), now.limitBytes())) {
+            alarm.onFill(
+                            new StateUse(group, now, 0).warning(),
+                            StateNames.of(group) + " uses " + Fill.of(now.bytes(), now.limitBytes()))
+                    .run();
+            budget.onAlarmChanged(group);
+        }
+    }
+
+    /** The log tail has this length. Returns the length that it may have. */
+    public long allowTail(final long tailBytes) {
+        return isClosed ? 0 : budget.allowTail(this, tailBytes);
+    }
+
+    /** The state is destroyed. */
+    public void erase() {
+        close(0);
+    }
+
+    /** The replica has let go of its state. */
+    @Override
+    public void close() {
+        close(isDurable ? footprint.heapBytes() : 0);
+    }
+
+    private void close(final long storedBytes) {
+        if (!isClosed) {
+            isClosed = true;
+            budget.onClosed(this, isServing, storedBytes);
+        }
+    }
+}

@@ -1,0 +1,397 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.memory;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import io.totemic.annotation.InternalApi;
+import io.totemic.budget.BudgetUse;
+import io.totemic.budget.Fill;
+import io.totemic.log.NodeLoggers;
+import io.totemic.memory.core.Announcement;
+import io.totemic.memory.core.Credits;
+import io.totemic.memory.core.Ledger;
+import io.totemic.memory.core.Padding;
+import io.totemic.memory.core.TailShares;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * The memory of one node for all replicated state. Replicas report their sizes through an {@link Account}, and the
+ * clients of a state ask here how much it may grow.
+ *
+ * <p>Safe from any thread; the ring loop takes its lock, so nothing that may wait runs under that. Source:
+ * {@code docs/decisions/0098-one-budget-for-replicated-state.md}.
+ */
+@InternalApi
+public final class StateBudget {
+
+    /** The group in which nodes tell each other their figures. */
+    public static final String GROUP = "totemic.budget";
+
+    /** The budget of a simulated node, unless one is configured: all nodes of a simulation share one heap. */
+    public static final long UNLIMITED = Announcement.BYTES_MAX;
+
+    /** About what a replica and its clients need while the state is empty. */
+    static final long REPLICA_BYTES = 64 * 1024;
+
+    /** However small the budget is, a node may open so many states. */
+    private static final int STATES_MIN = 256;
+
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+    private static final long BYTES_MIN = 1024 * 1024;
+    private static final long WINDOW_MIN_BYTES = 128 * 1024;
+
+    /** The refusals of one state. */
+    private static final class Refusals {
+        private long count;
+        private Alarm alarm = new Alarm();
+    }
+
+    private final Ledger ledger = new Ledger(UNLIMITED);
+    private final Set<Account> accounts = new LinkedHashSet<>();
+    private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
+    private final TailShares<Account> tails = new TailShares<>();
+    private final Credits<SendCredit> credits = new Credits<>();
+    private final CallPool calls = new CallPool(this::callBytesMax, padding -> padding.bytes(regionBytes()));
+    private final Alarm alarm = new Alarm();
+    private volatile Runnable onNews = () -> {};
+    private volatile long sendWindowBytes = UNLIMITED;
+    private volatile long limitBytes = UNLIMITED;
+    private volatile boolean hasOwnHeap;
+    private volatile boolean isKeeper;
+    private long lockBytes;
+    private long requestBytes;
+    private long refusals;
+
+    /**
+     * Takes the budget from the settings.
+     *
+     * @param heapBytes the heap of the node; 0 if it has none of its own
+     * @throws ConfigException if the setting is neither {@code auto} nor a size of at least 1 MiB
+     */
+    public void configure(final Config settings, final long heapBytes) {
+        hasOwnHeap = heapBytes > 0;
+        if (settings.getString(Fill.SETTING).equals("auto")) {
+            limitByHeap(heapBytes);
+            return;
+        }
+        final long bytes = settings.getBytes(Fill.SETTING);
+        if (bytes < BYTES_MIN) {
+            throw new ConfigException.BadValue(
+                    Fill.SETTING, "it is " + bytes + " bytes, and must be auto or at least 1 MiB, such as 200 MiB");
+        }
+        if (heapBytes > 0 && bytes > heapBytes / 2) {
+            REPLICA.warn(
+                    "{} is {}, more than half of the heap of {}. The node may run out of memory before it refuses a"
+                            + " write: lower the budget, or raise -Xmx",
+                    Fill.SETTING,
+                    Fill.of(bytes),
+                    Fill.of(heapBytes));
+        }
+        limitTo(bytes);
+    }
+
+    /** Sets the default budget of a node with this heap, or with 0 for none of its own. */
+    public void limitByHeap(final long heapBytes) {
+        hasOwnHeap = heapBytes > 0;
+        limitTo(heapBytes == 0 ? UNLIMITED : heapBytes / 4);
+    }
+
+    /** Sets the budget of this node. */
+    public void limitTo(final long bytes) {
+        change(changed -> changed.onOwnBudget(Math.min(UNLIMITED, bytes)));
+        onNews.run();
+    }
+
+    /** See {@link Ledger#bytesOf}. */
+    public long bytesOf(final Padding padding) {
+        if (padding.equals(Padding.NONE)) {
+            return 0;
+        }
+        synchronized (this) {
+            return ledger.bytesOf(padding);
+        }
+    }
+
+    private long regionBytes() {
+        return hasOwnHeap ? HeapRegions.BYTES : 0;
+    }
+
+    /** The use of the budget now. */
+    public synchronized BudgetUse use() {
+        return new BudgetUse(ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.bytes(), refusals);
+    }
+
+    /** The use of each state on this node, sorted by group. */
+    public synchronized List<StateUse> states() {
+        final Map<String, StateUse> all = new TreeMap<>();
+        for (final Account account : accounts) {
+            final Refusals refused = refusalsByGroup.get(account.group());
+            all.putIfAbsent(
+                    account.group(),
+                    new StateUse(account.group(), account.footprint(), refused == null ? 0 : refused.count));
+        }
+        return List.copyOf(all.values());
+    }
+
+    // For the clients of a state.
+
+    /** The memory that this state may need while the others stay as they are. */
+    public synchronized long roomFor(final String group) {
+        return ledger.roomFor(group) - REPLICA_BYTES;
+    }
+
+    /** Whether lock tables may grow. They always get a sixteenth, so that full maps do not stop elections. */
+    public synchronized boolean hasRoomForLocks(final long bytes) {
+        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= ledger.limitBytes() / 16;
+    }
+
+    /** The same, if each node has as many requests for locks under way as this one. */
+    public synchronized boolean hasRoomBesideRequests(final long bytes) {
+        return hasRoomForLocks((requestBytes + bytes) * ledger.writers());
+    }
+
+    /** Requests for locks of this size were sent; negative if they were answered. */
+    public synchronized void onRequests(final long bytes) {
+        requestBytes += bytes;
+    }
+
+    /** Counts a call that was refused at the limit of its state, for this reason. */
+    public void onStateFull(final String group, final String reason) {
+        final Runnable log;
+        synchronized (this) {
+            log = count(group).alarm.onRefusal(group, reason);
+        }
+        log.run();
+    }
+
+    /** Counts a call that was refused for the budget, and returns what its caller is told. */
+    public String onBudgetFull(final String group) {
+        final String reason = use().refusal();
+        final Runnable log;
+        synchronized (this) {
+            count(group);
+            refusals++;
+            log = alarm.onRefusal(group, reason);
+        }
+        log.run();
+        return reason;
+    }
+
+    private Refusals count(final String group) {
+        final Refusals refused = refusalsByGroup.computeIfAbsent(group, absent -> new Refusals());
+        refused.count++;
+        return refused;
+    }
+
+    /**
+     * Checks that one more state may be opened beside so many.
+     *
+     * @throws IllegalStateException if the states would use up the budget of this node although they are empty
+     */
+    public synchronized void checkRoomToOpen(final int open) {
+        if (open >= statesMax()) {
+            throw new IllegalStateException(open + " maps and lock tables are open, which is the most for a budget of "
+                    + Fill.of(ledger.ownBudget()) + ": close some, share one map among tenants, or raise the heap or "
+                    + Fill.SETTING);
+        }
+    }
+
+    /** Warns if the application has given a state a limit that the budget does not let it reach. */
+    public void checkLimit(final String group, final long ofStateBytes) {
+        if (ofStateBytes > limitBytes) {
+            REPLICA.warn(
+                    "The limit of {} is {}, but all states together may use only {}:"
+                            + " give the nodes a larger heap or {}",
+                    StateNames.of(group),
+                    Fill.of(ofStateBytes),
+                    Fill.of(limitBytes),
+                    Fill.SETTING);
+        }
+    }
+
+    /** The credit of the clients of one state. {@code onTurn} runs on any thread, and must only pass that on. */
+    public SendCredit newCredit(final Runnable onTurn) {
+        return new SendCredit(this, credits, onTurn);
+    }
+
+    /** The memory for the pending calls of all states. */
+    public CallPool calls() {
+        return calls;
+    }
+
+    private long callBytesMax() {
+        return limitBytes / 2;
+    }
+
+    long sendWindowBytes() {
+        return sendWindowBytes;
+    }
+
+    // For keepers.
+
+    /** Takes part in the exchange even without a replica, to learn the size of a state before it is opened. */
+    public void onKeeping() {
+        isKeeper = true;
+        onNews.run();
+    }
+
+    /** How many states this node may open. */
+    public synchronized long statesMax() {
+        return Math.max(STATES_MIN, ledger.ownBudget() / REPLICA_BYTES);
+    }
+
+    /** Whether {@link #refusalToHold} knows enough of the states on these other nodes. */
+    public synchronized boolean hasHeard(final NodeSet nodes) {
+        return !needsExchange() || ledger.hasHeard(nodes);
+    }
+
+    /** Why this node has no room for a state of other members beside those that it holds; empty if it has. */
+    public synchronized Optional<String> refusalToHold(final String group, final Set<String> held) {
+        final long bytes = ledger.bytesOfState(group);
+        final long heldBytes = held.stream().mapToLong(ledger::bytesOfState).sum();
+        // A full cluster is somewhat above its budget, and its keepers must still be able to restart.
+        return bytes <= REPLICA_BYTES || bytes + heldBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
+                ? Optional.empty()
+                : Optional.of("it needs " + Fill.of(bytes) + ", and other states take " + Fill.of(heldBytes)
+                        + " of this keeper's budget of " + Fill.of(ledger.ownBudget())
+                        + ": give the keeper a larger heap or " + Fill.SETTING);
+    }
+
+    // For replicas.
+
+    /**
+     * Adds a replica. The more there are, the smaller is its window, so that all windows together stay small.
+     *
+     * @param onTailTooLong runs on any thread when the replica must call {@link Account#allowTail}
+     */
+    public Account open(
+            final String group, final boolean isDurable, final int windowBytes, final Runnable onTailTooLong) {
+        final long regionBytes = regionBytes();
+        final Account account;
+        synchronized (this) {
+            ledger.onOwnRegions(regionBytes);
+            final long share = Math.max(WINDOW_MIN_BYTES, ledger.ownBudget() / 8 / (accounts.size() + 1));
+            account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
+            accounts.add(account);
+        }
+        change(changed -> changed.onReplica(group, REPLICA_BYTES, 0));
+        onNews.run();
+        return account;
+    }
+
+    void onChanged(final String group, final Footprint before, final Footprint now, final int moreServing) {
+        change(changed -> {
+            lockBytes += lockBytesOf(now) - lockBytesOf(before);
+            changed.onReplica(group, now.heapBytes() - before.heapBytes(), moreServing);
+        });
+    }
+
+    private static long lockBytesOf(final Footprint footprint) {
+        return footprint.kind() == Footprint.Kind.LOCKS ? footprint.heapBytes() : 0;
+    }
+
+    /** The state has become nearly full, or has room again, so its next refusal is news. */
+    synchronized void onAlarmChanged(final String group) {
+        Optional.ofNullable(refusalsByGroup.get(group)).ifPresent(refused -> refused.alarm = new Alarm());
+    }
+
+    long allowTail(final Account account, final long tailBytes) {
+        final long allowed;
+        final List<Account> tooLong;
+        synchronized (this) {
+            allowed = tails.allow(account, tailBytes, tailPoolBytes());
+            tooLong = tails.takeTooLong(tailPoolBytes());
+        }
+        tooLong.forEach(Account::askToTrimTail);
+        return allowed;
+    }
+
+    /** Log tails only save time, so they get no more than what the states leave. */
+    private long tailPoolBytes() {
+        return Math.max(0, Math.min(ledger.ownBudget() / 2, ledger.ownBudget() - ledger.ownBytes()));
+    }
+
+    void onClosed(final Account account, final boolean wasServing, final long storedBytes) {
+        change(changed -> {
+            accounts.remove(account);
+            tails.remove(account);
+            refusalsByGroup.remove(account.group());
+            lockBytes -= lockBytesOf(account.footprint());
+            changed.onReplica(
+                    account.group(), -REPLICA_BYTES - account.footprint().heapBytes(), wasServing ? -1 : 0);
+            changed.onStored(account.group(), storedBytes);
+        });
+        onNews.run();
+    }
+
+    /** See {@link Ledger#onRoster}. */
+    public void onRoster(final NodeSet nodes) {
+        change(changed -> changed.onRoster(nodes));
+    }
+
+    // For the exchange with other nodes.
+
+    /** Sets what runs, on any thread, when {@link #needsExchange} or {@link #takeAnnouncement} may have changed. */
+    public void onNews(final Runnable exchange) {
+        onNews = exchange;
+    }
+
+    /** Whether this node takes part in the exchange. */
+    public synchronized boolean needsExchange() {
+        return (isKeeper || !accounts.isEmpty()) && ledger.ownBudget() < UNLIMITED;
+    }
+
+    /** What the other nodes must be told now, if anything. */
+    public synchronized Optional<byte[]> takeAnnouncement() {
+        return ledger.isAnnouncementDue() ? Optional.of(ledger.announce().encode()) : Optional.empty();
+    }
+
+    /** See {@link Ledger#onMembers}. */
+    public void onMembers(final NodeId self, final NodeSet members) {
+        change(changed -> changed.onMembers(self, members));
+    }
+
+    /** A member has sent this. Returns whether it was an announcement. */
+    public boolean onMessage(final NodeId sender, final byte[] message) {
+        final Optional<Announcement> read = Announcement.decode(message);
+        read.ifPresent(announcement -> change(changed -> changed.onAnnouncement(sender, announcement)));
+        return read.isPresent();
+    }
+
+    private void change(final Consumer<Ledger> change) {
+        final Runnable log;
+        final boolean isAnnouncementDue;
+        final List<Account> tooLong;
+        synchronized (this) {
+            change.accept(ledger);
+            limitBytes = ledger.limitBytes();
+            // A node that lags behind has not counted about as much again as is under way. So all nodes together send
+            // only half of what is free, and a sixteenth for the writes that need no room.
+            final long freeBytes = Math.max(0, limitBytes - ledger.usedBytes());
+            sendWindowBytes = (Math.min(freeBytes / 2, limitBytes / 4) + limitBytes / 16) / ledger.writers();
+            log = alarm.isDue(ledger.usedBytes(), limitBytes)
+                    ? alarm.onFill(use().warning(), use().describe())
+                    : Alarm.SILENCE;
+            isAnnouncementDue = ledger.isAnnouncementDue();
+            tooLong = tails.takeTooLong(tailPoolBytes());
+        }
+        tooLong.forEach(Account::askToTrimTail);
+        if (isAnnouncementDue) {
+            onNews.run();
+        }
+        log.run();
+    }
+}

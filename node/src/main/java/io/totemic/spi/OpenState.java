@@ -1,0 +1,21 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spi;
+
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** A state that is open on this node, as its keeper and its gateway see it. Safe from any thread. */
+public interface OpenState {
+
+    /** Why a call would wait now, and then end with an unknown outcome; empty if it would not. */
+    default Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
+    boolean isClosed();
+
+    CompletionStage<?> whenStopped();
+}

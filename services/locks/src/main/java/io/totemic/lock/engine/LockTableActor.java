@@ -1,0 +1,600 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.calls.WholeSteps;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.LockTable;
+import io.totemic.lock.LockTable.Acquire;
+import io.totemic.lock.LockTable.Command;
+import io.totemic.lock.LockTable.Event;
+import io.totemic.lock.LockTable.GetState;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.LockTable.Reason;
+import io.totemic.lock.LockTable.Release;
+import io.totemic.lock.core.TableEffect;
+import io.totemic.lock.core.TableEffect.Notice;
+import io.totemic.lock.core.TableRequests;
+import io.totemic.lock.core.TableState;
+import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.lock.engine.LockTableMachine.Change;
+import io.totemic.lock.engine.LockTableMachine.Kind;
+import io.totemic.lock.engine.TableSignal.AnswerDue;
+import io.totemic.lock.engine.TableSignal.Answered;
+import io.totemic.lock.engine.TableSignal.Attach;
+import io.totemic.lock.engine.TableSignal.Call;
+import io.totemic.lock.engine.TableSignal.Close;
+import io.totemic.lock.engine.TableSignal.CloseDue;
+import io.totemic.lock.engine.TableSignal.Compare;
+import io.totemic.lock.engine.TableSignal.ForReplica;
+import io.totemic.lock.engine.TableSignal.Leaving;
+import io.totemic.lock.engine.TableSignal.OwnerEnded;
+import io.totemic.lock.engine.TableSignal.PatienceOver;
+import io.totemic.lock.engine.TableSignal.Receipt;
+import io.totemic.lock.engine.TableSignal.Withdraw;
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.engine.Observation;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.ReplicaRegistry;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.WeakHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
+
+/** The lock table of one node: a replica of its state, {@link TableRequests}, and a {@link RingWatch}. */
+final class LockTableActor extends AbstractBehavior<Command> implements TableEffect.Handler {
+
+    private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
+
+    /** How long a request waits for the answer of the replicas, however short its patience with other holders is. */
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
+
+    /** Pekko's timers accept no more than 248 days. */
+    private static final Duration PATIENCE_MAX = Duration.ofDays(200);
+
+    private static final String NOT_IN_FORCE = "the lock table is not in force yet";
+    private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
+
+    /** A request, either of an actor or of a caller. */
+    private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient) {}
+
+    private final String name;
+    private final TimerScheduler<Command> timers;
+    private final LockReplica<TableState, Change, Outcome> replica;
+    private final TotemicNode node;
+    private final Holders holders;
+
+    /** Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. */
+    private final Set<PendingCalls> handles = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** Those that wait for the end, and so must stay. */
+    private final Set<PendingCalls> closers = new HashSet<>();
+
+    private final AtomicBoolean isMember = new AtomicBoolean(true);
+    private final TableRequests requests = new TableRequests();
+    private final Effects<TableEffect> effects = new Effects<>();
+    private final TreeMap<Long, Claim> claims = new TreeMap<>();
+    private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
+    private final RingWatch<?> watch;
+    private final TableRoom room;
+    private final ReplicaRegistry.Delay readiness;
+    private Optional<Consumer<TableCalls.Snapshot>> watcher = Optional.empty();
+    private TableCalls.Snapshot shown = TableCalls.Snapshot.UNKNOWN;
+    private Caller.Tenure tenure;
+
+    private boolean isMemberWatched;
+
+    /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
+    private boolean isOpening;
+
+    /** Why nothing is granted any more; empty if that is not so. */
+    private Optional<ServiceEnd> ended = Optional.empty();
+
+    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new LockTableActor(context, timers, node, name, delay))));
+    }
+
+    private LockTableActor(
+            final ActorContext<Command> context,
+            final TimerScheduler<Command> timers,
+            final TotemicNode node,
+            final String name,
+            final Duration delay) {
+        super(context);
+        this.name = name;
+        this.timers = timers;
+
+        this.node = node;
+        requests.onAgreeing();
+        room = new TableRoom(NodeServices.of(node).budget(), LockEngine.TABLES.groupOf(name));
+        readiness = NodeServices.of(node).registry().delay(LockEngine.TABLES.groupOf(name), NOT_IN_FORCE);
+        holders = new Holders(context, node, new Leaving(), Receipt::new);
+        final var codecs = ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES);
+        final var type = LockReplica.typeOf(LockEngine.TABLES.groupOf(name), new LockTableMachine(), codecs);
+        replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
+        watch = replica.watch;
+    }
+
+    @Override
+    public Receive<Command> createReceive() {
+        return newReceiveBuilder()
+                .onAnyMessage(this::onMessage)
+                .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
+                .onSignal(PostStop.class, signal -> {
+                    end(NodeServices.of(node).users().hasEnded() ? ServiceEnd.NODE_ENDED : TableCalls.STOPPED);
+                    List.copyOf(handles).forEach(calls -> calls.stop(ended.orElseThrow()));
+                    return this;
+                })
+                .onSignal(PreRestart.class, signal -> {
+                    end(TableCalls.STOPPED);
+                    return this;
+                })
+                .build();
+    }
+
+    private void end(final ServiceEnd reason) {
+        ended = Optional.of(ended.orElse(reason));
+        callers().forEach(Caller::onTableEnded);
+        requests.onStopped(effects);
+        applyEffects();
+        holders.close();
+        replica.writes.close();
+        readiness.close();
+        room.close();
+    }
+
+    private void vacate(final ServiceEnd reason) {
+        ended = Optional.of(ended.orElse(reason));
+        callers().forEach(Caller::onTableEnded);
+        replica.writes.onClosing();
+        requests.onLeaving(effects);
+        applyEffects();
+        callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
+        replica.client.send();
+        holders.vacate();
+    }
+
+    private List<Caller> callers() {
+        return claims.values().stream()
+                .map(Claim::caller)
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private void applyEffects() {
+        effects.drainTo(effect -> effect.applyTo(this));
+    }
+
+    private Behavior<Command> onMessage(final Command message) {
+        if (message instanceof Acquire acquire) {
+            onAcquire(acquire);
+        } else if (message instanceof Release release) {
+            final Long number =
+                    numbersOf.getOrDefault(release.owner(), new TreeMap<>()).get(release.key());
+            if (number != null) {
+                release(number);
+            }
+        } else if (message instanceof Answered answered) {
+            onAnswered(answered);
+        } else if (message instanceof ForReplica wrapped) {
+            replica.on(wrapped.signal());
+        } else if (message instanceof TableSignal.Timeout timeout) {
+            onTimeout(timeout);
+        } else if (message instanceof AnswerDue due) {
+            onAnswerDue(due.requestNumber());
+        } else if (message instanceof TableSignal.Downgrade downgrade) {
+            onDowngrade(downgrade.caller());
+        } else if (message instanceof PatienceOver over) {
+            requests.onPatienceOver(over.requestNumber(), effects);
+        } else if (message instanceof OwnerEnded ended) {
+            List.copyOf(numbersOf.getOrDefault(ended.owner(), new TreeMap<>()).values())
+                    .forEach(number -> release(number));
+        } else if (message instanceof Compare) {
+            requests.comparePostponed(effects);
+        } else if (message instanceof GetState get) {
+            get.replyTo().tell(stateOf(get.key()));
+        } else if (message instanceof TableSignal.CallState get) {
+            get.client().accept(stateOf(get.key()));
+        } else if (message instanceof Call call) {
+            onCall(call);
+        } else if (message instanceof Withdraw withdrawn) {
+            withdraw(withdrawn.caller());
+
+        } else {
+            onLifeCycle(message);
+        }
+        applyEffects();
+        replica.updateWrites();
+        if (ended.isPresent()) {
+            // The last releases go before the departure of the replica.
+            replica.client.send();
+        }
+        if (!closers.isEmpty() && holders.isVacated()) {
+            replica.client.closing().handOver();
+        }
+        return replica.client.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void onLifeCycle(final Command message) {
+        if (message instanceof Attach attach) {
+            handles.add(attach.calls());
+            attach.calls().shareMemory(NodeServices.of(node).budget().calls());
+            attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
+        } else if (message instanceof TableSignal.Watch watching) {
+            watcher = Optional.of(watching.watcher());
+            show();
+        } else if (message instanceof Leaving) {
+            vacate(ServiceEnd.NODE_ENDED);
+        } else if (message instanceof Receipt receipt) {
+            holders.onReceipt(receipt.receipt());
+        } else if (message instanceof Close close && closers.add(close.calls()) && closers.size() == 1) {
+            vacate(TableCalls.CLOSED);
+            timers.startSingleTimer(
+                    new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));
+        } else if (message instanceof CloseDue
+                && !NodeServices.of(node).users().isLeaving()
+                && replica.client.closing().handOver()) {
+            // A node that leaves keeps such locks to its end.
+            LOCK.warn("{}: locks pass on that were not released after the table was closed", name);
+        }
+    }
+
+    private void onReplicaNews() {
+        final Optional<ServiceEnd> endOfReplica = replica.observed().flatMap(Observation::ended);
+        if (!isMemberWatched && replica.view() != null && endOfReplica.isEmpty()) {
+            isMemberWatched = true;
+            NodeServices.of(node).watchMember(replica.view().self(), () -> isMember.set(false));
+        }
+        onNews();
+        endOfReplica.ifPresent(this::end);
+        applyEffects();
+        show();
+    }
+
+    private void show() {
+        if (watcher.isPresent()) {
+            shown = switch (watch.standing()) {
+                case IN_FORCE ->
+                    new TableCalls.Snapshot(
+                            replica.view().state(), replica.view().place(), true);
+                case AGREEING -> new TableCalls.Snapshot(shown.state(), shown.place(), false);
+                case SUSPENDED -> TableCalls.Snapshot.UNKNOWN;
+            };
+            watcher.get().accept(shown);
+        }
+    }
+
+    private void onCall(final Call call) {
+        final Caller caller = call.caller();
+        if (ended.isEmpty()) {
+            final boolean isOfClient = call.origin() == TableSignal.Origin.CLIENT;
+            caller.onAccepted(add(new Claim(caller.key(), null, caller, isOfClient), call.mode(), call.patience()));
+            if (call.origin() == TableSignal.Origin.PEKKO_LEASE
+                    && !call.patience().isZero()
+                    && isTimed(call.patience())) {
+                final long number = caller.number();
+                timers.startSingleTimer(number, new PatienceOver(number), call.patience());
+            }
+        } else {
+            caller.onTableEnded();
+            caller.on(notServing(caller.key()), null);
+        }
+    }
+
+    /** A caller does not wait for quorum to hear of its release: the lock is released then, or has passed on. */
+    private void withdraw(final Caller caller) {
+        if (!isOpen(caller)) {
+            return;
+        }
+        if ((caller.grant() == 0 && !caller.isLost()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
+            requests.onAbandoned(caller.number(), effects);
+        } else {
+            release(caller.number());
+        }
+    }
+
+    private void release(final long number) {
+        requests.onRelease(number, effects);
+        holders.onOver(number);
+    }
+
+    private void onAcquire(final Acquire acquire) {
+        if (ended.isPresent()
+                && !numbersOf.getOrDefault(acquire.owner(), new TreeMap<>()).containsKey(acquire.key())) {
+            acquire.owner().tell(notServing(acquire.key()));
+            return;
+        }
+        final TreeMap<String, Long> numbers = numbersOf.computeIfAbsent(acquire.owner(), owner -> {
+            getContext().watchWith(owner, new OwnerEnded(owner));
+            return new TreeMap<>();
+        });
+        if (numbers.containsKey(acquire.key())) {
+            return;
+        }
+        numbers.put(
+                acquire.key(),
+                add(new Claim(acquire.key(), acquire.owner(), null, false), acquire.mode(), acquire.patience()));
+    }
+
+    private long add(final Claim claim, final Mode mode, final Duration patience) {
+        final boolean isPatient = patience == null || !patience.isZero();
+        final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, claim.isOfClient, effects);
+        claims.put(number, claim);
+        if (isTimed(patience)) {
+            final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
+            timers.startSingleTimer(
+                    number,
+                    isShort ? new TableSignal.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new AnswerDue(number),
+                    isPatient ? patience : ANSWERED_WITHIN);
+        }
+        return number;
+    }
+
+    private static boolean isTimed(final Duration patience) {
+        return patience != null && patience.compareTo(PATIENCE_MAX) < 0;
+    }
+
+    private void onTimeout(final TableSignal.Timeout timeout) {
+        final long number = timeout.requestNumber();
+        timers.startSingleTimer(number, new AnswerDue(number), timeout.restForAnswer());
+        requests.onTimeout(number, effects);
+    }
+
+    private void onAnswerDue(final long number) {
+        if (requests.onAnswerDue(number, effects)) {
+            final Duration rest = watch.longestStart().plus(ANSWERED_WITHIN);
+            timers.startSingleTimer(number, new PatienceOver(number), isTimed(rest) ? rest : PATIENCE_MAX);
+        }
+    }
+
+    private void onDowngrade(final Caller caller) {
+        final boolean isOpen = isOpen(caller);
+        if (isOpen) {
+            requests.onDowngrade(caller.number(), effects);
+        }
+        if (!isOpen || !canDowngrade() || watch.standing() == RingWatch.Standing.SUSPENDED) {
+            caller.onDowngradeOver();
+        }
+    }
+
+    private boolean canDowngrade() {
+        return ringHas(Capability.LOCK_DOWNGRADES);
+    }
+
+    private boolean ringHas(final Capability capability) {
+        return replica.observed()
+                .filter(now -> now.capabilities().has(capability))
+                .isPresent();
+    }
+
+    private boolean isOpen(final Caller caller) {
+        final Claim claim = claims.get(caller.number());
+        return claim != null && caller.equals(claim.caller);
+    }
+
+    private void onNews() {
+        // A node that joins changes the ring, which must not end the wait of the first requests.
+        isOpening = tenure == null && (watch.isSameRing() ? watch.isInForceSoon() : isOpening && !watch.lacksQuorum());
+        readiness.because(whyNotReady());
+        if (isOpening) {
+            requests.onOpening();
+            return;
+        }
+        if (tenure == null && watch.isStarting()) {
+            // The first request must not be refused just because the table was opened a moment ago.
+            return;
+        }
+        switch (watch.standing()) {
+            case IN_FORCE -> {
+                final View<TableState> view = replica.view();
+                final Effects<TableEffect> compared = new Effects<>();
+                requests.onCanDowngrade(canDowngrade());
+                requests.onState(view.state(), view.place(), view.self(), compared);
+                watch.onClientLost(view.state().clientLostAt());
+                if (watch.isSettled()) {
+                    requests.onSettled(effects);
+                }
+                // The end of the takeover delay goes before the requests that it would have refused.
+                compared.drainTo(effects::add);
+                final long absence = replica.observed().orElseThrow().ownAbsences();
+                if (tenure == null || !tenure.ring().equals(view.ring()) || tenure.absence() != absence) {
+                    tenure = new Caller.Tenure(
+                            watch.lease(),
+                            view.ring(),
+                            isMember,
+                            replica.absences,
+                            absence,
+                            ringHas(Capability.CLIENT_LOCKS));
+                    // Losses first: only what remains granted is confirmed.
+                    applyEffects();
+                    callers().forEach(caller -> caller.confirm(tenure));
+                    if (!canDowngrade()) {
+                        callers().forEach(Caller::onDowngradeOver);
+                    }
+                }
+            }
+            case AGREEING -> requests.onAgreeing();
+            case SUSPENDED -> {
+                replica.writes.onSuspended();
+                requests.onSuspended(effects);
+                callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
+            }
+        }
+    }
+
+    /** Why a free lock could be refused although the replica serves; empty if it is granted, even after a wait. */
+    private String whyNotReady() {
+        return isOpening || watch.standing() == RingWatch.Standing.IN_FORCE
+                ? ""
+                : watch.delayOfLease().orElse(NOT_IN_FORCE);
+    }
+
+    private void onAnswered(final Answered answered) {
+        room.onAnswered(answered.requestNumber(), answered.outcome());
+        final Claim claim = claims.get(answered.requestNumber());
+        if (answered.outcome() == Outcome.QUEUED && claim != null && claim.caller != null) {
+            claim.caller.onQueued();
+        }
+        if (answered.requestNumber() == 0) {
+            requests.onSettleAnswered();
+            onNews();
+        } else {
+            requests.onAnswered(answered.requestNumber(), answered.outcome(), effects);
+        }
+    }
+
+    private LockTable.State stateOf(final String key) {
+        final View<TableState> view = replica.view();
+        if (view == null) {
+            return new LockTable.State(Role.SUSPENDED, List.of(), 0);
+        }
+
+        final List<NodeId> holders = view.state().holders(key);
+        return new LockTable.State(replica.role(), holders, view.state().requests(key) - holders.size());
+    }
+
+    @Override
+    public void askAcquire(final TableEffect.AskAcquire effect) {
+        final Kind kind = effect.isShared()
+                ? effect.isPatient() ? Kind.SHARE : Kind.SHARE_IF_FREE
+                : effect.isPatient() ? Kind.TAKE : Kind.TAKE_IF_FREE;
+        final ActorRef<Command> self = getContext().getSelf();
+        switch (room.admit(effect.requestNumber(), effect.key())) {
+            case SEND -> ask(new Change(kind, effect.requestNumber(), effect.key(), Place.NONE));
+            case POSTPONE -> self.tell(new Answered(effect.requestNumber(), null));
+            case REFUSE -> self.tell(new Answered(effect.requestNumber(), Outcome.FULL));
+        }
+    }
+
+    @Override
+    public void askRelease(final TableEffect.AskRelease effect) {
+        ask(new Change(Kind.RELEASE, effect.requestNumber(), effect.key(), Place.NONE));
+    }
+
+    @Override
+    public void askDowngrade(final TableEffect.AskDowngrade effect) {
+        ask(new Change(Kind.DOWNGRADE, effect.requestNumber(), effect.key(), effect.token()));
+    }
+
+    @Override
+    public void askSettle(final TableEffect.AskSettle effect) {
+        ask(new Change(Kind.SETTLE, 0, "", effect.until()));
+    }
+
+    private void ask(final Change change) {
+        replica.ask(change, outcome -> onAnswered(new Answered(change.requestNumber(), outcome)));
+    }
+
+    @Override
+    public void compareLater() {
+        if (!timers.isTimerActive(Compare.class)) {
+            timers.startSingleTimer(Compare.class, new Compare(), COMPARE_AGAIN_AFTER);
+        }
+    }
+
+    @Override
+    public void tell(final TableEffect.Tell effect) {
+        final Claim claim = claims.get(effect.requestNumber());
+        final Event event = eventOf(claim.key, effect);
+        LOCK.debug("{}: {}", name, event);
+        if (isLast(effect.notice())) {
+            replica.writes.onOver(effect.requestNumber(), effect.notice() == Notice.LOST);
+            forget(effect.requestNumber(), claim);
+        }
+        if (effect.notice() == Notice.GRANTED) {
+            replica.writes.onGranted(effect.requestNumber());
+            holders.onGranted(effect.requestNumber(), claim.owner);
+        }
+        if (claim.caller == null) {
+            claim.owner.tell(event);
+        } else {
+            claim.caller.on(event, tenure);
+        }
+    }
+
+    private Event notServing(final String key) {
+        return new LockTable.NotGranted(
+                key,
+                Reason.NOT_SERVING,
+                ended.isEmpty()
+                        ? NodeServices.of(node)
+                                .registry()
+                                .reasonOf(LockEngine.TABLES.groupOf(name))
+                                .or(watch::delayOfLease)
+                                .orElse("the ring has not confirmed the request in time")
+                        : ended.orElseThrow().explanation());
+    }
+
+    private Event eventOf(final String key, final TableEffect.Tell effect) {
+        return switch (effect.notice()) {
+            case GRANTED -> new LockTable.Granted(key, effect.token());
+            case SUSPENDED -> new LockTable.Suspended(key);
+            case WANTED_SHARED -> new LockTable.Wanted(key, Mode.SHARED);
+            case WANTED_ALONE -> new LockTable.Wanted(key, Mode.EXCLUSIVE);
+            case LOST -> new LockTable.Lost(key);
+            case RELEASED -> new LockTable.Released(key);
+            case BUSY -> new LockTable.NotGranted(key, Reason.BUSY, "others hold the lock or wait for it");
+            case TAKEOVER -> new LockTable.NotGranted(key, Reason.NOT_SERVING, LockEngine.TAKEOVER);
+            case STARTING -> new LockTable.NotGranted(key, Reason.NOT_SERVING, LockEngine.STARTING);
+            case SUSPENDED_TABLE -> notServing(key);
+            case FULL -> new LockTable.NotGranted(key, Reason.FULL, room.refusal());
+        };
+    }
+
+    private static boolean isLast(final Notice notice) {
+        return switch (notice) {
+            case GRANTED, SUSPENDED, WANTED_SHARED, WANTED_ALONE -> false;
+            case LOST, RELEASED, BUSY, TAKEOVER, STARTING, SUSPENDED_TABLE, FULL -> true;
+        };
+    }
+
+    private void forget(final long number, final Claim claim) {
+        timers.cancel(number);
+        claims.remove(number);
+        holders.onOver(number);
+        if (claim.owner == null) {
+            return;
+        }
+        final TreeMap<String, Long> numbers = numbersOf.get(claim.owner);
+        numbers.remove(claim.key);
+        if (numbers.isEmpty()) {
+            numbersOf.remove(claim.owner);
+            getContext().unwatch(claim.owner);
+        }
+    }
+}

@@ -1,0 +1,174 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock.engine;
+
+import io.totemic.PayloadCodec;
+import io.totemic.UnreadableMessageException;
+import io.totemic.inspection.Content;
+import io.totemic.lock.core.Owner;
+import io.totemic.lock.core.TableCodec;
+import io.totemic.lock.core.TableState;
+import io.totemic.lock.core.TableState.Changed;
+import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.memory.Footprint;
+import io.totemic.protocol.SteadyClock;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.GrantingMachine;
+import io.totemic.replicated.engine.InspectableMachine;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.SortedSet;
+
+/** The replicated state machine of a lock table, with its codecs. */
+final class LockTableMachine
+        implements GrantingMachine, InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
+
+    /** What a replica can request. */
+    enum Kind {
+        /** Acquire the lock to share it. */
+        SHARE(1),
+        /** The same, only if that is possible at once. */
+        SHARE_IF_FREE(2),
+        /** Acquire the lock alone. */
+        TAKE(3),
+        /** The same, only if that is possible at once. */
+        TAKE_IF_FREE(4),
+        /** Release the lock. */
+        RELEASE(5),
+        /** All holders that were lost up to a place have stopped. */
+        SETTLE(6),
+        /** Share the lock that is held alone; needs {@link io.totemic.protocol.Capability#LOCK_DOWNGRADES}. */
+        DOWNGRADE(7);
+
+        private final int code;
+
+        Kind(final int code) {
+            this.code = code;
+        }
+
+        private static Kind of(final int code) {
+            for (final Kind kind : values()) {
+                if (kind.code == code) {
+                    return kind;
+                }
+            }
+            throw new UnreadableMessageException("a change of a lock table has kind " + code, null);
+        }
+    }
+
+    /**
+     * A change of the table.
+     *
+     * @param requestNumber of the owner on the sending replica; 0 for {@link Kind#SETTLE}
+     * @param key of the lock; empty for {@link Kind#SETTLE}
+     * @param until for {@link Kind#SETTLE}; for {@link Kind#DOWNGRADE} the token of the holder
+     */
+    record Change(Kind kind, long requestNumber, String key, Place until) {}
+
+    static final PayloadCodec<Change> CHANGES = new PayloadCodec<>() {
+        @Override
+        public byte[] encode(final Change change) {
+            final byte[] key = change.key.getBytes(StandardCharsets.UTF_8);
+            return ByteBuffer.allocate(1 + 3 * Long.BYTES + key.length)
+                    .put((byte) change.kind.code)
+                    .putLong(change.requestNumber)
+                    .putLong(change.until.life())
+                    .putLong(change.until.index())
+                    .put(key)
+                    .array();
+        }
+
+        @Override
+        public Change decode(final byte[] payload) {
+            final ByteBuffer buffer = ByteBuffer.wrap(payload);
+            if (payload.length < 1 + 3 * Long.BYTES) {
+                throw new UnreadableMessageException("these bytes are no change of a lock table", null);
+            }
+            final Kind kind = Kind.of(buffer.get());
+            final long requestNumber = buffer.getLong();
+            final Place until = new Place(buffer.getLong(), buffer.getLong());
+            final String key = StandardCharsets.UTF_8.decode(buffer).toString();
+            return new Change(kind, requestNumber, key, until);
+        }
+    };
+
+    static final PayloadCodec<TableState> STATES = new PayloadCodec<>() {
+        @Override
+        public byte[] encode(final TableState state) {
+            return TableCodec.encode(state);
+        }
+
+        @Override
+        public TableState decode(final byte[] payload) {
+            try {
+                return TableCodec.decode(payload);
+            } catch (final BufferUnderflowException | IllegalArgumentException e) {
+                throw new UnreadableMessageException("these bytes are no state of a lock table", e);
+            }
+        }
+    };
+
+    private final GrantTimes times = new GrantTimes(new SteadyClock(System::currentTimeMillis, System::nanoTime));
+
+    @Override
+    public TableState initialState() {
+        return TableState.EMPTY;
+    }
+
+    @Override
+    public Applied<TableState, Outcome> apply(
+            final TableState state, final Change change, final GroupMember sender, final Place place) {
+        note(state, place);
+        final Owner owner = new Owner(sender, change.requestNumber);
+
+        final Changed changed =
+                switch (change.kind) {
+                    case SHARE -> state.acquire(change.key, owner, true, true, place);
+                    case SHARE_IF_FREE -> state.acquire(change.key, owner, true, false, place);
+                    case TAKE -> state.acquire(change.key, owner, false, true, place);
+                    case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
+                    case RELEASE -> state.release(change.key, owner, place);
+                    case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
+                    case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
+                };
+        return new Applied<>(changed.state(), changed.outcome());
+    }
+
+    @Override
+    public TableState retain(final TableState state, final SortedSet<GroupMember> stayed, final Place place) {
+        note(state, place);
+        return state.retain(stayed, place);
+    }
+
+    private void note(final TableState state, final Place place) {
+        times.onApplied(place, () -> state.keysFrom("").map(state::token));
+    }
+
+    @Override
+    public Content contentOf(final TableState state) {
+        return new Content.LockQueues(
+                state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+    }
+
+    @Override
+    public Footprint footprintOf(final TableState state) {
+        return new Footprint(
+                Footprint.Kind.LOCKS, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
+    }
+
+    private Content.QueuedLock describe(final TableState state, final String key) {
+        final Place token = state.token(key);
+        return new Content.QueuedLock(
+                key,
+                state.isShared(key),
+                token.toSortableString(),
+                state.holders(key),
+                state.waiters(key),
+                state.holders(key).isEmpty() ? Optional.empty() : times.of(token));
+    }
+}

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.lock.DistributedLock;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.LockTable;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.NodeServices;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+
+/** Lock tables, as the rest of a node knows them. */
+public final class LockType implements LockEngine {
+
+    /** The locks of {@link DistributedLock}, of which each has a group of its own. */
+    public static final StateKind SINGLES = StateKind.of("lock");
+
+    @Override
+    public Behavior<LockTable.Command> table(
+            final TotemicNode node, final String name, final Optional<Duration> delay) {
+        return LockTableActor.create(node, name, delay.map(RingWatch::checked).orElse(null));
+    }
+
+    @Override
+    public Behavior<DistributedLock.Command> single(
+            final TotemicNode node, final String name, final Optional<Duration> delay) {
+        return LockActor.create(node, name, delay.map(RingWatch::checked).orElse(null));
+    }
+
+    @Override
+    public TableCalls open(final TotemicNode node, final String name) {
+        final String group = TABLES.checkedGroupOf(name);
+        final NodeServices services = NodeServices.of(node);
+        final Runnable onClose = services.registry().expect(group);
+        final var table = services.spawn(LockTable.create(node, name), "totemic-locks", ReplicaDispatcher.PROPS);
+        return services.openStates().open(group, false, () -> new TableCalls(table, onClose));
+    }
+
+    @Override
+    public Table attach(final ActorRef<LockTable.Command> table) {
+        return new TableCalls(table, () -> {});
+    }
+
+    /** Stops the lock of this node, but not before this actor has stopped. */
+    public static DistributedLock.Command stopAfter(final Optional<ActorRef<?>> user) {
+        return new LockSignal.StopAfter(user);
+    }
+}

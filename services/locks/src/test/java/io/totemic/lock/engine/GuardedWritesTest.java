@@ -1,0 +1,91 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.async.HeldLocks;
+import io.totemic.async.LockScope;
+import io.totemic.async.LockScope.Standing;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+final class GuardedWritesTest {
+    private final HeldLocks node = new HeldLocks();
+    private long nowNs;
+    private boolean hasLease = true;
+    private final GuardedWrites table = new GuardedWrites(node, () -> nowNs);
+    private LockScope write;
+
+    @BeforeEach
+    void takeAWriteUnderLockOne() {
+        table.onConfirmed(() -> hasLease);
+        table.onGranted(1);
+        write = node.scope();
+    }
+
+    @Test
+    void shouldLetAWriteOutliveAnOrderlyRelease() {
+        table.onOver(1, false);
+        hasLease = false;
+
+        assertThat(write.standing()).isEqualTo(Standing.SAFE);
+        assertThat(node.scope()).isEqualTo(LockScope.NONE);
+    }
+
+    @Test
+    void shouldDoubtAWriteByTheLeaseAloneUntilTheLockIsGrantedAgain() {
+        hasLease = false;
+        assertThat(write.standing()).isEqualTo(Standing.IN_DOUBT);
+
+        table.onSuspended();
+        table.onConfirmed(() -> true);
+        assertThat(write.standing()).isEqualTo(Standing.IN_DOUBT);
+
+        table.onGranted(1);
+        table.onConfirmed(() -> true);
+        assertThat(write.standing()).isEqualTo(Standing.SAFE);
+    }
+
+    @Test
+    void shouldGiveUpAWriteIfItsLockIsReleasedWhileSuspended() {
+        table.onSuspended();
+        table.onOver(1, false);
+
+        assertThat(write.standing()).isEqualTo(Standing.LOST);
+    }
+
+    @Test
+    void shouldGuardLaterWritesByTheLocksThatRemainAfterALoss() {
+        table.onGranted(2);
+        table.onOver(1, true);
+        final LockScope later = node.scope();
+
+        assertThat(write.standing()).isEqualTo(Standing.LOST);
+        assertThat(later.standing()).isEqualTo(Standing.SAFE);
+        table.close();
+        assertThat(later.standing()).isEqualTo(Standing.LOST);
+    }
+
+    @Test
+    void shouldLetTheLastWritesOfANodeThatLeavesGoAhead() {
+        table.onClosing();
+        table.onOver(1, true);
+
+        assertThat(write.standing()).isEqualTo(Standing.SAFE);
+    }
+
+    @Test
+    void shouldNotHoldUpWritesForEverWhileTheTableDoesNotServe() {
+        hasLease = false;
+        assertThat(write.standing()).isEqualTo(Standing.IN_DOUBT);
+
+        nowNs += Duration.ofSeconds(6).toNanos();
+
+        assertThat(write.standing()).isEqualTo(Standing.LOST);
+        assertThat(node.scope()).isEqualTo(LockScope.NONE);
+    }
+}

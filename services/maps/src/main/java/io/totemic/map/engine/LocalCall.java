@@ -1,0 +1,196 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.async.Deadline;
+import io.totemic.async.LockScope;
+import io.totemic.async.Reply;
+import io.totemic.calls.PendingCalls;
+import io.totemic.map.BlockingCall;
+import io.totemic.map.Decision;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.EntryCodec;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.Snapshot;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.map.engine.MapSignal.CallRead;
+import io.totemic.map.engine.MapSignal.CallUpdate;
+import io.totemic.map.engine.MapSignal.CallWrite;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.agrona.LangUtil;
+
+/** A blocking call to the map of this node. */
+final class LocalCall<K, V> implements BlockingCall<K, V> {
+    /** The actor is as patient with other calls, however short their timeout is. */
+    private static final Duration SHORTEST = Duration.ofMillis(20);
+
+    /** How long the actor may take to say what became of a request whose time is over. */
+    private static final Duration VERDICT_WITHIN = Duration.ofSeconds(1);
+
+    /** A request on its way. Completing {@code interest} asks the actor to end it. */
+    private record Sent<T>(Reply<T> reply, Reply<?> interest, Reason ifUnanswered) {}
+
+    private final MapCalls<K, V> calls;
+    private final Deadline deadline;
+    private final Optional<LockScope> scope;
+    private boolean hasSent;
+
+    LocalCall(final MapCalls<K, V> calls, final Duration timeout) {
+        this.calls = calls;
+        scope = calls.scope();
+        deadline =
+                Deadline.after(Collections.max(List.of(SHORTEST, Collections.min(List.of(timeout, calls.timeout())))));
+    }
+
+    @Override
+    public EntryCodec<K, V> codec() {
+        if (calls.codec() == null) {
+            // The actor tells it before its first answer.
+            read();
+        }
+        return calls.codec();
+    }
+
+    @Override
+    public Optional<Stored> find(final EncodedKey key) {
+        return key.in(read().state());
+    }
+
+    @Override
+    public int size() {
+        return read().size();
+    }
+
+    private Snapshot<K, V> read() {
+        final Snapshot<K, V> leased = calls.leased();
+        return leased == null ? read(false) : leased;
+    }
+
+    @Override
+    public Snapshot<K, V> readInOrder() {
+        return read(true);
+    }
+
+    private Snapshot<K, V> read(final boolean isOrdered) {
+        return MapCalls.orThrow(await(this.<ReplicatedMap.ReadReply<K, V>>send(
+                0,
+                Reason.NOT_READY,
+                (call, interest) -> new CallRead<>(isOrdered, interest, reply -> call.answer(() -> reply)))));
+    }
+
+    @Override
+    public MapResult write(final EncodedWrites writes) {
+        return await(send(writes)).orThrow();
+    }
+
+    @Override
+    public List<MapResult> writeEach(final List<EncodedWrites> all) {
+        final List<Sent<WriteOutcome>> sent = new ArrayList<>();
+        try {
+            all.forEach(writes -> sent.add(send(writes)));
+            return sent.stream().map(each -> await(each).orThrow()).toList();
+        } finally {
+            sent.stream().filter(each -> !each.reply.isDone()).forEach(each -> each.interest.cancel(false));
+        }
+    }
+
+    private Sent<WriteOutcome> send(final EncodedWrites writes) {
+        return send(
+                writes.bytes(),
+                Reason.UNKNOWN,
+                (call, interest) -> new CallWrite<>(
+                        () -> writes,
+                        MapSignal.Writer.BLOCKING,
+                        scope,
+                        interest,
+                        outcome -> call.answer(() -> outcome)));
+    }
+
+    @Override
+    public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
+        final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
+        final Sent<T> sent = send(
+                0,
+                Reason.UNKNOWN,
+                (call, interest) ->
+                        new CallUpdate<>(() -> key, scope, interest, new Update<>(call, function, steps::add)));
+        final Reply<T> reply = sent.reply;
+        final var unused = reply.whenComplete((result, failure) -> steps.add(() -> {}));
+        try {
+            while (!reply.isDone() && !deadline.isOver()) {
+                final Runnable step = steps.poll(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
+                if (step != null && !deadline.isOver()) {
+                    step.run();
+                }
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return await(sent);
+    }
+
+    private <T> Sent<T> send(
+            final long bytes,
+            final Reason ifUnanswered,
+            final BiFunction<PendingCalls.Call<T>, Reply<?>, Command<K, V>> message) {
+        if (deadline.isOver() && hasSent) {
+            throw new NotDoneException(Reason.NOT_READY, "the timeout of the map is over");
+        }
+        hasSent = true;
+        final Reply<Void> interest = new Reply<>();
+        try {
+            return new Sent<>(
+                    calls.pending()
+                            .callBlocking(bytes, deadline, MapCalls.<T>fallback(ifUnanswered), call -> calls.actor()
+                                    .tell(message.apply(call, interest))),
+                    interest,
+                    ifUnanswered);
+        } catch (final InterruptedException e) {
+            throw interrupted();
+        }
+    }
+
+    private <T> T await(final Sent<T> sent) {
+        try {
+            if (!sent.reply.isDone() && !deadline.await(sent.reply)) {
+                sent.interest.cancel(false);
+                if (!Deadline.after(VERDICT_WITHIN).await(sent.reply)) {
+                    throw new NotDoneException(sent.ifUnanswered, "the map has not answered within its timeout");
+                }
+            }
+            return sent.reply.join();
+        } catch (final InterruptedException e) {
+            sent.interest.cancel(false);
+            throw interrupted();
+        } catch (final CompletionException e) {
+            if (e.getCause() instanceof NotDoneException notDone) {
+                // The stack of the caller says more than that of the actor.
+                throw (NotDoneException) notDone.fillInStackTrace();
+            }
+            LangUtil.rethrowUnchecked(e.getCause());
+            throw e;
+        }
+    }
+
+    private static NotDoneException interrupted() {
+        Thread.currentThread().interrupt();
+        return new NotDoneException(Reason.UNKNOWN, "the thread was interrupted");
+    }
+}

@@ -1,0 +1,387 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.async.LockScope;
+import io.totemic.async.Reply;
+import io.totemic.calls.CallbackBatches;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.Receipts;
+import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.SchedulerClock;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.calls.Subscribers;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.EntryCodec;
+import io.totemic.map.MapEngine;
+import io.totemic.map.MapStore;
+import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
+import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.ReplicatedMap.Event;
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.map.ReplicatedMap.Read;
+import io.totemic.map.ReplicatedMap.ReadLocal;
+import io.totemic.map.ReplicatedMap.ReadReply;
+import io.totemic.map.ReplicatedMap.Watch;
+import io.totemic.map.ReplicatedMap.WriteAll;
+import io.totemic.map.Snapshot;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.engine.MapSignal.Attach;
+import io.totemic.map.engine.MapSignal.CallRead;
+import io.totemic.map.engine.MapSignal.CallUpdate;
+import io.totemic.map.engine.MapSignal.CallWrite;
+import io.totemic.map.engine.MapSignal.Close;
+import io.totemic.map.engine.MapSignal.Decided;
+import io.totemic.map.engine.MapSignal.Destroy;
+import io.totemic.map.engine.MapSignal.ForClient;
+import io.totemic.map.engine.MapSignal.GateDue;
+import io.totemic.map.engine.MapSignal.ReadAgain;
+import io.totemic.map.engine.MapSignal.ReadAnswered;
+import io.totemic.map.engine.MapSignal.ReadDue;
+import io.totemic.map.engine.MapSignal.Receipt;
+import io.totemic.map.engine.MapSignal.TurnOver;
+import io.totemic.map.engine.MapSignal.UpdateDue;
+import io.totemic.map.engine.MapSignal.WatcherEnded;
+import io.totemic.map.engine.MapSignal.Withdraw;
+import io.totemic.map.engine.MapSignal.Writer;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.engine.Absences;
+import io.totemic.replicated.engine.Observation;
+import io.totemic.replicated.engine.ReplicaClient;
+import io.totemic.spi.NodeServices;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** The map of one node: a replica of its state, and the clients and watchers on this node. */
+final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
+    private final NodeServices services;
+    private final EntryCodec<K, V> codec;
+    private final Duration timeout;
+
+    private final ReplicaClient<MapState, MapCommand, MapResult> replica;
+    private final SharedReads<K, V> reads;
+    private final Receipts receipts;
+    private final CallbackBatches answers;
+    private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
+    private final MapLimit limit;
+    private final RememberedEntries<K, V> remembered;
+    private final Sender sender;
+    private final SessionEntries sessions = new SessionEntries();
+    private final Turns<K, V> turns;
+    private final WriteGate<K, V> gate;
+    private final Updates<K, V> updates;
+    private final DuplicateLog duplicates;
+    private final List<MapCalls<K, V>> handles = new ArrayList<>();
+    private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
+
+    /** The role by which a refusal is explained: a new map has forgotten nothing. */
+    private Role role = Role.SUSPENDED;
+
+    private Capabilities capabilities = Capabilities.NONE;
+    private Optional<ServiceEnd> ended = Optional.empty();
+
+    MapActor(
+            final ActorContext<Command<K, V>> context,
+            final TimerScheduler<Command<K, V>> timers,
+            final TotemicNode node,
+            final String name,
+            final MapEngine.Choices<K, V> settings) {
+        super(context);
+
+        codec = settings.codec();
+        final UnaryOperator<MapState> indexed = state -> codec.hasSpellings() ? state.indexedBy(codec::respell) : state;
+        services = NodeServices.of(node);
+        limit = new MapLimit(services.budget(), MapStore.KIND.groupOf(name), settings.limitBytes());
+
+        replica = new ReplicaClient<>(
+                context,
+                timers,
+                ForClient::new,
+                node,
+                new ReplicatedType<>(
+                        MapStore.KIND.groupOf(name),
+                        new MapMachine(
+                                indexed.apply(MapState.EMPTY), limit::footprintOf, key -> codec.key(key), codec::value),
+                        settings.replication().with(MapCodecs.COMMANDS, MapCodecs.states(indexed)),
+                        Optional.of(MapCodecs.RESULTS),
+                        settings.timeout(),
+                        settings.usage()),
+                ReplicaDispatcher.PROPS,
+                new Absences(() -> {}),
+                this::onObserved);
+        reads = new SharedReads<>(timers, settings.timeout(), replica, context.getSelf());
+        receipts = new Receipts(context, Receipt::new);
+        watchers = new Subscribers<>(receipts, (before, now) -> MapEvents.between(before, now, codec));
+
+        answers = settings.hasDirectCallbacks()
+                ? new CallbackBatches(Runnable::run, Duration.ZERO)
+                : CallbackBatches.of(context.getSystem());
+        timeout = settings.timeout();
+        final SchedulerClock clock = SchedulerClock.of(context.getSystem());
+
+        remembered = new RememberedEntries<>(timers, replica);
+        sender = new Sender(replica, () -> role, limit, remembered, sessions, codec.hasSpellings());
+        turns = new Turns<>(timers);
+        gate = new WriteGate<>(timers, timeout, turns, reads);
+        updates = new Updates<>(
+                timers, timeout, new Updates.Parts<>(context.getSelf(), clock, answers, reads, sender, turns));
+        duplicates = new DuplicateLog(name, codec);
+    }
+
+    @Override
+    public Receive<Command<K, V>> createReceive() {
+        return newReceiveBuilder()
+                .onAnyMessage(message -> {
+                    answers.beginStep();
+                    try {
+                        return onMessage(message);
+                    } finally {
+                        answers.endStep();
+                    }
+                })
+                .onSignal(PostStop.class, signal -> {
+                    end(services.users().hasEnded() ? ServiceEnd.NODE_ENDED : MapCalls.STOPPED);
+                    watchers.flush();
+                    handles.forEach(handle -> handle.pending().stop(ended.orElseThrow()));
+                    return this;
+                })
+                .onSignal(PreRestart.class, signal -> {
+                    end(MapCalls.STOPPED);
+                    handles.forEach(handle -> getContext().getSelf().tell(new Attach<>(handle)));
+                    return this;
+                })
+                .build();
+    }
+
+    private Behavior<Command<K, V>> onMessage(final Command<K, V> message) {
+        if (message instanceof ForClient<K, V> wrapped) {
+            replica.on(wrapped.signal());
+        } else if (message instanceof CallWrite<K, V> call) {
+            begin(call.interest(), write(call));
+        } else if (message instanceof WriteAll<K, V> write) {
+            write(new CallWrite<>(
+                    () -> codec.encode(write.writes()),
+                    Writer.UNCOUNTED,
+                    Optional.empty(),
+                    new Reply<>(),
+                    outcome -> write.replyTo().tell(outcome.reply(write.writes(), codec))));
+        } else if (message instanceof CallUpdate<K, V> call) {
+            begin(call.interest(), update(call));
+        } else if (message instanceof Decided<K, V> decided) {
+            updates.onDecided(decided);
+        } else if (message instanceof Withdraw<K, V> withdrawn) {
+            withdrawn.expiry().run();
+        } else if (message instanceof CallRead<K, V> call) {
+            begin(call.interest(), call.isOrdered() ? readInOrder(call.client()) : read(false, call.client()));
+        } else if (message instanceof Read<K, V> read) {
+            if (reads.isFull()) {
+                read.replyTo().tell(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
+            } else {
+                reads.add(false, read.replyTo()::tell);
+            }
+        } else if (message instanceof UpdateDue<K, V> due) {
+            updates.onDue(due.due());
+        } else if (message instanceof GateDue<K, V> due) {
+            gate.onDue(due);
+        } else if (message instanceof TurnOver<K, V> over) {
+            turns.onOver(over.claim());
+            onTurnsChanged();
+        } else if (message instanceof ReadAnswered<K, V> answered) {
+            offerForReads(answered);
+            reads.onAnswer(answered.lastAsked(), answered.answer(), role, codec);
+        } else if (message instanceof ReadAgain<K, V>) {
+            reads.ask();
+        } else if (message instanceof ReadDue<K, V> due) {
+            reads.onDue(due.due(), role);
+        } else if (message instanceof ReadLocal<K, V> read) {
+            read.replyTo().tell(latest.map());
+        } else if (message instanceof Attach<K, V> attach) {
+            handles.add(attach.handle());
+            attach.handle().onAttached(codec, timeout, services.resources().heldLocks());
+            attach.handle().pending().callBackOn(Callbacks.of(getContext().getSystem()), answers);
+            attach.handle().pending().shareMemory(services.budget().calls());
+            attach.handle().show(latest.map());
+        } else if (message instanceof Watch<K, V> watch) {
+            getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
+            watchers.add(watch.watcher());
+        } else if (message instanceof WatcherEnded<K, V> gone) {
+            watchers.remove(gone.watcher());
+        } else if (message instanceof Receipt<K, V> receipt) {
+            receipts.on(receipt.receipt());
+
+        } else if (message instanceof MapSignal.ForgetDue<K, V>) {
+            remembered.onDue();
+        } else if (message instanceof MapSignal.Evict<K, V> evict) {
+            readInOrder(
+                    reply -> evict.client().accept(reply instanceof Snapshot<K, V> map && evict(evict.session(), map)));
+        } else if (message instanceof Close<K, V>) {
+            replica.closing().begin();
+        } else if (message instanceof Destroy<K, V> destroy) {
+            replica.closing().destroy(destroy.interest(), destroy.client());
+        }
+        if (replica.closing().isDrained(reads.isIdle() && gate.isIdle() && updates.isIdle())) {
+            end(MapCalls.CLOSED);
+            replica.closing().handOver();
+        }
+        return replica.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private boolean evict(final long session, final Snapshot<K, V> map) {
+        final Optional<List<EncodedWrites>> removals = sessions.evict(session, map.state());
+        if (capabilities.has(Capability.CLIENT_LOCKS)) {
+            removals.ifPresent(all -> all.forEach(removal -> sender.send(removal, null, false, outcome -> {})));
+        }
+        return removals.isEmpty();
+    }
+
+    private void offerForReads(final ReadAnswered<K, V> answered) {
+        if (ended.isEmpty()
+                && answered.answer() instanceof Done<MapState> done
+                && answered.isLatest().getAsBoolean()) {
+            final Snapshot<K, V> map = new Snapshot<>(done.result(), done.place(), Role.SERVING, codec);
+            handles.forEach(handle -> handle.serveReadsFrom(map, answered.isLatest()));
+        }
+    }
+
+    /** A call whose caller loses interest ends as if its patience were over. */
+    private void begin(final Reply<?> interest, final Runnable expiry) {
+        final ActorRef<Command<K, V>> self = getContext().getSelf();
+        interest.onAbandoned(() -> self.tell(new Withdraw<>(expiry)));
+    }
+
+    private LockScope scopeOf(final Optional<LockScope> ofCaller) {
+        return ofCaller.orElseGet(services.resources().heldLocks()::scope);
+    }
+
+    /** Returns what ends the patience of the call, as do the next three methods. */
+    private Runnable write(final CallWrite<K, V> call) {
+        final Consumer<WriteOutcome> client = call.client();
+        final boolean isWithdrawn = call.interest().isDone();
+        if (isWithdrawn || (call.writer() == Writer.UNCOUNTED && gate.isFullWith(replica))) {
+            client.accept(WriteOutcome.of(
+                    isWithdrawn ? sender.obstacle() : new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY)));
+            return () -> {};
+        }
+        final EncodedWrites encoded;
+        try {
+            encoded = call.writes().get().under(scopeOf(call.scope()));
+        } catch (final RuntimeException e) {
+            client.accept(WriteOutcome.of(Refusals.of(e)));
+            return () -> {};
+        }
+        final Optional<String> refusal =
+                SessionEntries.refusalOf(encoded, role != Role.SERVING || capabilities.has(Capability.CLIENT_LOCKS));
+        if (refusal.isPresent()) {
+            client.accept(WriteOutcome.of(new NotDone<>(Reason.REFUSED, refusal.get())));
+            return () -> {};
+        }
+        final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
+        return gate.pass(
+                encoded,
+                call.writer() == Writer.BLOCKING,
+                needsView,
+                onAnswered -> sender.send(encoded, null, true, outcome -> {
+                    onAnswered.run();
+                    client.accept(outcome);
+                }));
+    }
+
+    private Runnable update(final CallUpdate<K, V> call) {
+        final LockScope scope = scopeOf(call.scope());
+        final EncodedKey key;
+        try {
+            key = call.key().get();
+        } catch (final RuntimeException e) {
+            call.update().onNotDone(Refusals.of(e));
+            return () -> {};
+        }
+        return gate.follow(onAnswered -> updates.add(key, scope, call.update(), onAnswered));
+    }
+
+    private Runnable readInOrder(final Consumer<ReadReply<K, V>> client) {
+        return gate.follow(onAnswered -> read(true, reply -> {
+            onAnswered.run();
+            client.accept(reply);
+        }));
+    }
+
+    private Runnable read(final boolean isOrdered, final Consumer<ReadReply<K, V>> client) {
+        final long number = reads.add(isOrdered, client);
+        return () -> reads.expire(List.of(number), role);
+    }
+
+    private void onTurnsChanged() {
+        gate.onTurnsChanged();
+        updates.onTurnsChanged();
+    }
+
+    private void end(final ServiceEnd reason) {
+        if (ended.isEmpty()) {
+            ended = Optional.of(reason);
+            publish(MapCalls.suspended(latest.map()));
+        }
+        final ServiceEnd first = ended.orElseThrow();
+        updates.end(first);
+        replica.end(first);
+        gate.end();
+        reads.giveUp(first.explanation());
+    }
+
+    private void onObserved(final Observation<MapState> observation) {
+        if (observation.ended().isPresent()) {
+            final ServiceEnd reason = observation.ended().get();
+            if (reason.isDestruction()) {
+                publish(Snapshot.nothing());
+                handles.forEach(handle -> handle.close(reason));
+            }
+            end(reason);
+        } else if (ended.isEmpty()) {
+            final View<MapState> view = observation.view();
+            role = observation.isNew() ? Role.CATCHING_UP : view.role();
+            publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
+            capabilities = observation.capabilities();
+            limit.onStarted();
+            sessions.onView(view);
+
+            updates.onObserved(observation);
+            gate.inVain(observation.isLost());
+            if (turns.onClaims(view.isServing() ? view.state().claims() : List.of())) {
+                onTurnsChanged();
+            }
+            duplicates.onState(view.state());
+            reads.onObserved(observation);
+        }
+    }
+
+    private void publish(final Snapshot<K, V> now) {
+        latest = latest.next(now);
+        handles.forEach(handle -> handle.show(now));
+        watchers.publish(latest);
+    }
+}

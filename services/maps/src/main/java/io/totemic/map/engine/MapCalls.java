@@ -1,0 +1,269 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.async.HeldLocks;
+import io.totemic.async.LockScope;
+import io.totemic.async.Reply;
+import io.totemic.calls.PendingCalls;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.map.BlockingCall;
+import io.totemic.map.Decision;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.Entry;
+import io.totemic.map.EntryCodec;
+import io.totemic.map.MapEngine;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.map.Snapshot;
+import io.totemic.map.Subscription;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.Role;
+import io.totemic.spi.OpenState;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The calls of one {@link ReplicatedMap} on their way to its actor and back. Safe from any thread. */
+final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the map has stopped");
+    static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the map is closed");
+
+    private record Leased<K, V>(Snapshot<K, V> map, BooleanSupplier isLatest) {}
+
+    private final ActorRef<ReplicatedMap.Command<K, V>> actor;
+    private final PendingCalls pending = new PendingCalls();
+    private final Runnable onClose;
+    private final Listeners<K, V> listeners = new Listeners<>(pending);
+    private volatile Duration timeout;
+
+    /** Empty while only the actor knows the node. */
+    private volatile Optional<HeldLocks> locks;
+
+    /** The same map as the clients of this node use it. */
+    final ProxyMap proxy = new ProxyMap(this);
+
+    private volatile Consumer<Snapshot<?, ?>> follower = map -> {};
+
+    /** The answer to the last leased read; null if the map has changed since. */
+    private volatile Leased<K, V> leased;
+
+    /** Null while only the actor knows it. */
+    private volatile EntryCodec<K, V> codec;
+
+    MapCalls(
+            final ActorRef<ReplicatedMap.Command<K, V>> actor,
+            final Optional<HeldLocks> locks,
+            final EntryCodec<K, V> codec,
+            final Duration timeout,
+            final Runnable onClose) {
+        this.onClose = onClose;
+        this.actor = actor;
+        this.codec = codec;
+        this.timeout = timeout;
+        this.locks = locks;
+        pending.connect(actor, new MapSignal.Attach<>(this), STOPPED);
+    }
+
+    void onAttached(final EntryCodec<K, V> ofActor, final Duration ofMap, final HeldLocks ofNode) {
+        locks = Optional.of(ofNode);
+        codec = ofActor;
+        timeout = ofMap;
+    }
+
+    /** The locks under which a call is made now. The actor may get to the call long after they are lost. */
+    Optional<LockScope> scope() {
+        return locks.map(HeldLocks::scope);
+    }
+
+    void serveReadsFrom(final Snapshot<K, V> map, final BooleanSupplier isLatest) {
+        leased = new Leased<>(map, isLatest);
+    }
+
+    void show(final Snapshot<K, V> now) {
+        leased = null;
+        listeners.show(now);
+        follower.accept(now);
+    }
+
+    /** Sets what the actor runs with each state. */
+    void follow(final Consumer<Snapshot<?, ?>> action) {
+        follower = action;
+    }
+
+    @Override
+    public ActorRef<ReplicatedMap.Command<K, V>> actor() {
+        return actor;
+    }
+
+    @Override
+    public EntryCodec<K, V> codec() {
+        return codec;
+    }
+
+    Duration timeout() {
+        return timeout;
+    }
+
+    @Override
+    public Snapshot<K, V> latest() {
+        return pending.isRefusing() ? suspended(listeners.latest()) : listeners.latest();
+    }
+
+    PendingCalls pending() {
+        return pending;
+    }
+
+    @Override
+    public boolean isClosed() {
+        return pending.isRefusing();
+    }
+
+    @Override
+    public CompletionStage<Done> whenStopped() {
+        return pending.whenStopped();
+    }
+
+    @Override
+    public void close() {
+        close(CLOSED);
+    }
+
+    void close(final ServiceEnd reason) {
+        if (pending.refuse(reason)) {
+            actor.tell(new MapSignal.Close<>());
+        }
+        onClose.run();
+    }
+
+    @Override
+    public Reply<Done> destroy() {
+        final PendingCalls.Fallback<Done> failing = fallback(Reason.UNKNOWN);
+        return pending.call(
+                0,
+                (cause, explanation) ->
+                        cause != PendingCalls.Cause.FULL && pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
+                                ? Done.getInstance()
+                                : failing.of(cause, explanation),
+                call -> actor.tell(
+                        new MapSignal.Destroy<>(call.reply(), answer -> call.answer(() -> doneOrThrow(answer)))));
+    }
+
+    private static Done doneOrThrow(final ReplicatedStateMachine.Answer<Void> answer) {
+        if (answer instanceof ReplicatedStateMachine.Done<Void>) {
+            return Done.getInstance();
+        }
+        throw Refusals.failure(Refusals.of(answer, Role.SERVING));
+    }
+
+    @Override
+    public Reply<Optional<Entry<V>>> get(final Supplier<EncodedKey> key) {
+        return read(map -> codec.find(key.get(), map.state()));
+    }
+
+    /** The map, if a lease says that it is the latest of all; otherwise null. */
+    Snapshot<K, V> leased() {
+        final Leased<K, V> last = leased;
+        return last == null || pending.isRefusing() || !last.isLatest.getAsBoolean() ? null : last.map;
+    }
+
+    @Override
+    public Reply<Snapshot<K, V>> read() {
+        return read(map -> map);
+    }
+
+    private <T> Reply<T> read(final Function<Snapshot<K, V>, T> result) {
+        final Snapshot<K, V> map = leased();
+        if (map == null) {
+            return pending.call(
+                    0,
+                    fallback(Reason.NOT_READY),
+                    call -> actor.tell(new MapSignal.CallRead<>(
+                            false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply))))));
+        }
+        final Reply<T> reply = new Reply<>();
+        try {
+            reply.deliver(result.apply(map));
+        } catch (final Throwable ofCodec) {
+            reply.fail(ofCodec);
+        }
+        return reply;
+    }
+
+    static <K, V> Snapshot<K, V> orThrow(final ReplicatedMap.ReadReply<K, V> reply) {
+        if (reply instanceof NotDone<K, V> notDone) {
+            throw Refusals.failure(notDone);
+        }
+        return (Snapshot<K, V>) reply;
+    }
+
+    @Override
+    public <T> Reply<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
+        return pending.call(
+                codec == null ? 0 : writes.get().bytes(),
+                fallback(Reason.UNKNOWN),
+                call -> actor.tell(new MapSignal.CallWrite<>(
+                        writes,
+                        MapSignal.Writer.FUTURE,
+                        scope(),
+                        call.reply(),
+                        outcome -> call.answer(() -> result.apply(outcome.orThrow())))));
+    }
+
+    @Override
+    public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
+        return pending.call(
+                0,
+                MapCalls.<T>fallback(Reason.UNKNOWN),
+                call -> actor.tell(
+                        new MapSignal.CallUpdate<>(key, scope(), call.reply(), new Update<>(call, function, null))));
+    }
+
+    @Override
+    public BlockingCall<K, V> blocking(final Duration limit) {
+        return new LocalCall<>(this, limit);
+    }
+
+    @Override
+    public Subscription watch(final Supplier<EncodedKey> key, final Consumer<Optional<Entry<V>>> listener) {
+        return listeners.watch(key, listener);
+    }
+
+    @Override
+    public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
+        return listeners.watchPrefix(prefix, listener);
+    }
+
+    /** The same entries, no longer in force. */
+    static <K, V> Snapshot<K, V> suspended(final Snapshot<K, V> map) {
+        return new Snapshot<>(map.state(), map.place(), Role.SUSPENDED, map.codec());
+    }
+
+    /** What a call fails with that the actor has not answered; {@code ifInterrupted} if the map stopped meanwhile. */
+    static <T> PendingCalls.Fallback<T> fallback(final Reason ifInterrupted) {
+        return (cause, explanation) -> {
+            throw new NotDoneException(
+                    switch (cause) {
+                        case FULL -> Reason.NOT_READY;
+                        case ENDED -> Reason.REFUSED;
+                        case INTERRUPTED -> ifInterrupted;
+                    },
+                    explanation);
+        };
+    }
+}

@@ -1,0 +1,428 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.PayloadCodec;
+import io.totemic.UnreadableMessageException;
+import io.totemic.map.core.Fences;
+import io.totemic.map.core.Hints;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.Fence;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.StreamingCodec;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * What the replicas of a map send to each other. Big-endian; each message begins with the number of the format, u8 = 1.
+ *
+ * <pre>
+ * bytes    length i32, content
+ * version  life i64, index i64
+ * stored   bytes, version, tick of its end i64, owner: u8 = 1, node i32, number i32; nine zeros if there is none
+ *
+ * write    u8 = 1, limit i64, number of changes i32, changes: action u8, condition u8, version, ticks i64,
+ *          is owned u8, key bytes, for a put also value bytes
+ *          then hints, unless there are none
+ * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn), spare ticks u8, for a turn ticket i64 and ms i32
+ * tick     u8 = 2, number i64
+ * fenced   u8 = 3, fence, then a write without its first byte
+ * fence    name bytes, token as a version; a token of zeros removes the fence
+ *
+ * written  u8 = 1, version, if the former entry is known u8 = 1, and stored if there was one
+ * unmet    u8 = 2, index of the change i32, stored if there is an entry
+ * full     u8 = 3, bytes i64
+ * ticked   u8 = 4, is next u8
+ * stale    u8 = 5, latest token as a version
+ *
+ * state    tick i64, entries: key bytes, stored
+ * </pre>
+ *
+ * <p>A state that has fences has format 2, with their number i32 and each fence after the tick.
+ *
+ * <p>Older builds ignore what follows the changes of a write, and what follows the version in a result.
+ */
+final class MapCodecs {
+
+    private static final byte FORMAT = 1;
+    private static final byte FORMAT_WITH_FENCES = 2;
+    private static final byte WRITE = 1;
+    private static final byte TICK = 2;
+    private static final byte FENCED = 3;
+    private static final byte WRITTEN = 1;
+    private static final byte UNMET = 2;
+    private static final byte FULL = 3;
+    private static final byte TICKED = 4;
+    private static final byte STALE = 5;
+
+    private static final int WANTS_FORMER = 1;
+    private static final int CANONICAL_KEYS = 2;
+    private static final int TURN = 4;
+
+    private static final int VERSION_BYTES = 2 * Long.BYTES;
+    private static final int STORED_BYTES = Integer.BYTES + VERSION_BYTES + Long.BYTES + 1 + 2 * Integer.BYTES;
+    private static final int CHANGE_BYTES = 3 + VERSION_BYTES + Long.BYTES + Integer.BYTES;
+
+    /** Actions and conditions are sent as their positions in these lists, so new ones come last. */
+    private static final List<Change.Action> ACTIONS = List.of(
+            Change.Action.PUT,
+            Change.Action.REMOVE,
+            Change.Action.TOUCH,
+            Change.Action.CHECK,
+            Change.Action.PUT_KEEPING_LIFETIME);
+
+    private static final List<Condition.Kind> CONDITIONS = List.of(
+            Condition.Kind.ANY,
+            Condition.Kind.ABSENT,
+            Condition.Kind.PRESENT,
+            Condition.Kind.VERSION,
+            Condition.Kind.OWN_VERSION);
+
+    static final PayloadCodec<MapCommand> COMMANDS = codec(MapCodecs::encodeCommand, MapCodecs::decodeCommand);
+    static final PayloadCodec<MapResult> RESULTS = codec(MapCodecs::encodeResult, MapCodecs::decodeResult);
+    static final PayloadCodec<MapState> STATES = new States(UnaryOperator.identity());
+
+    private MapCodecs() {}
+
+    /** Like {@link #STATES}, with a last step for each state that is decoded. */
+    static PayloadCodec<MapState> states(final UnaryOperator<MapState> finish) {
+        return new States(finish);
+    }
+
+    private static <T> PayloadCodec<T> codec(
+            final Function<T, ByteBuffer> encode, final Function<ByteBuffer, T> decode) {
+        return new PayloadCodec<>() {
+            @Override
+            public byte[] encode(final T message) {
+                return encode.apply(message).array();
+            }
+
+            @Override
+            public T decode(final byte[] payload) {
+                final ByteBuffer buffer = ByteBuffer.wrap(payload);
+                try {
+                    checkFormat(buffer.get());
+                    return decode.apply(buffer);
+                } catch (final BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
+                    throw new UnreadableMessageException("these " + payload.length + " bytes are not of a map", e);
+                }
+            }
+        };
+    }
+
+    private static ByteBuffer allocate(final long bytes) {
+        return ByteBuffer.allocate(Math.toIntExact(1 + bytes)).put(FORMAT);
+    }
+
+    private static ByteBuffer encodeCommand(final MapCommand command) {
+        if (command instanceof MapCommand.Tick tick) {
+            return allocate(1 + Long.BYTES).put(TICK).putLong(tick.number());
+        }
+        final MapCommand.Write write = (MapCommand.Write) command;
+        long length = 1L + Long.BYTES + Integer.BYTES + lengthOf(write.hints());
+        for (final Change change : write.changes()) {
+            length += CHANGE_BYTES + change.key().length();
+            length +=
+                    change.value() == null ? 0 : Integer.BYTES + change.value().length();
+        }
+        final Fence fence = write.fence();
+        final ByteBuffer buffer = fence == null
+                ? allocate(length).put(WRITE)
+                : putFence(allocate(length + lengthOf(fence)).put(FENCED), fence);
+        buffer.putLong(write.limitBytes()).putInt(write.changes().size());
+        for (final Change change : write.changes()) {
+            final Place version = change.condition().version();
+            buffer.put((byte) ACTIONS.indexOf(change.action()))
+                    .put((byte) CONDITIONS.indexOf(change.condition().kind()));
+            putVersion(buffer, version == null ? Place.NONE : version);
+            buffer.putLong(change.ticks()).put((byte) (change.isOwned() ? 1 : 0));
+            putBytes(buffer, change.key());
+            if (change.value() != null) {
+                putBytes(buffer, change.value());
+            }
+        }
+        putHints(buffer, write.hints());
+        return buffer;
+    }
+
+    private static int lengthOf(final Fence fence) {
+        return Integer.BYTES + fence.name().length() + VERSION_BYTES;
+    }
+
+    private static ByteBuffer putFence(final ByteBuffer buffer, final Fence fence) {
+        putBytes(buffer, fence.name());
+        putVersion(buffer, fence.token());
+        return buffer;
+    }
+
+    private static int lengthOf(final Hints hints) {
+        return hints.equals(Hints.NONE) ? 0 : 2 + (hints.turn() == null ? 0 : Long.BYTES + Integer.BYTES);
+    }
+
+    private static void putHints(final ByteBuffer buffer, final Hints hints) {
+        if (!hints.equals(Hints.NONE)) {
+            final int flags = (hints.wantsFormer() ? WANTS_FORMER : 0)
+                    | (hints.hasCanonicalKeys() ? CANONICAL_KEYS : 0)
+                    | (hints.turn() == null ? 0 : TURN);
+            buffer.put((byte) flags).put((byte) hints.spareTicks());
+        }
+        if (hints.turn() != null) {
+            buffer.putLong(hints.turn().ticket()).putInt(hints.turn().lengthMs());
+        }
+    }
+
+    private static Hints getHints(final ByteBuffer buffer) {
+        if (!buffer.hasRemaining()) {
+            return Hints.NONE;
+        }
+        final int flags = buffer.get();
+        return new Hints(
+                (flags & WANTS_FORMER) != 0,
+                (flags & CANONICAL_KEYS) != 0,
+                Byte.toUnsignedInt(buffer.get()),
+                (flags & TURN) == 0 ? null : new Hints.Turn(buffer.getLong(), buffer.getInt()));
+    }
+
+    private static MapCommand decodeCommand(final ByteBuffer buffer) {
+        final byte type = buffer.get();
+        if (type == TICK) {
+            return new MapCommand.Tick(buffer.getLong());
+        }
+        if (type != WRITE && type != FENCED) {
+            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..3", null);
+        }
+        final Fence fence = type == FENCED ? new Fence(getBytes(buffer), getVersion(buffer)) : null;
+        final long limitBytes = buffer.getLong();
+        final List<Change> changes = new ArrayList<>();
+        for (int left = buffer.getInt(); left > 0; left--) {
+            final Change.Action action = ACTIONS.get(buffer.get());
+            final Condition.Kind kind = CONDITIONS.get(buffer.get());
+            final Place version = getVersion(buffer);
+            final long ticks = buffer.getLong();
+            final boolean isOwned = buffer.get() != 0;
+            final Bytes key = getBytes(buffer);
+            changes.add(new Change(
+                    key,
+                    new Condition(
+                            kind,
+                            kind == Condition.Kind.VERSION || kind == Condition.Kind.OWN_VERSION ? version : null),
+                    action,
+                    action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME
+                            ? getBytes(buffer)
+                            : null,
+                    ticks,
+                    isOwned));
+        }
+        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence);
+    }
+
+    private static ByteBuffer encodeResult(final MapResult result) {
+        if (result instanceof MapResult.Unmet unmet) {
+            final Stored current = unmet.current();
+            final ByteBuffer buffer = allocate(1 + Integer.BYTES + (current == null ? 0 : lengthOf(current)))
+                    .put(UNMET)
+                    .putInt(unmet.change());
+            if (current != null) {
+                putStored(buffer, current);
+            }
+            return buffer;
+        }
+        if (result instanceof MapResult.Full full) {
+            return allocate(1 + Long.BYTES).put(FULL).putLong(full.bytes());
+        }
+        if (result instanceof MapResult.Stale stale) {
+            final ByteBuffer buffer = allocate(1 + VERSION_BYTES).put(STALE);
+            putVersion(buffer, stale.latest());
+            return buffer;
+        }
+        if (result instanceof MapResult.Ticked ticked) {
+            return allocate(2).put(TICKED).put((byte) (ticked.isNext() ? 1 : 0));
+        }
+        final MapResult.Written written = (MapResult.Written) result;
+        final long formerBytes = written.former() == null ? 0 : lengthOf(written.former());
+        final ByteBuffer buffer = allocate(1 + VERSION_BYTES + (written.isFormerKnown() ? 1 + formerBytes : 0))
+                .put(WRITTEN);
+        putVersion(buffer, written.version());
+        if (written.isFormerKnown()) {
+            buffer.put((byte) 1);
+        }
+        if (written.former() != null) {
+            putStored(buffer, written.former());
+        }
+        return buffer;
+    }
+
+    private static MapResult getWritten(final ByteBuffer buffer) {
+        final Place version = getVersion(buffer);
+        return buffer.hasRemaining() && buffer.get() == 1
+                ? new MapResult.Written(version, true, buffer.hasRemaining() ? getStored(buffer) : null)
+                : new MapResult.Written(version);
+    }
+
+    private static MapResult decodeResult(final ByteBuffer buffer) {
+        return switch (buffer.get()) {
+            case WRITTEN -> getWritten(buffer);
+            case UNMET -> new MapResult.Unmet(buffer.getInt(), buffer.hasRemaining() ? getStored(buffer) : null);
+            case FULL -> new MapResult.Full(buffer.getLong());
+            case TICKED -> new MapResult.Ticked(buffer.get() != 0);
+            case STALE -> new MapResult.Stale(getVersion(buffer));
+            default -> throw new UnreadableMessageException("the type of a result of a map must be 1..5", null);
+        };
+    }
+
+    /** Encodes and decodes entry by entry. */
+    private record States(UnaryOperator<MapState> finish) implements StreamingCodec<MapState> {
+
+        /** Exact, without the header and the fences. */
+        @Override
+        public long estimatedBytes(final MapState state) {
+            return state.contentBytes() + (long) state.entries().size() * (Integer.BYTES + STORED_BYTES);
+        }
+
+        @Override
+        public long heapBytes(final MapState state) {
+            return state.bytes();
+        }
+
+        @Override
+        public ByteSource write(final MapState state) {
+            final Iterator<Map.Entry<Bytes, Stored>> entries =
+                    state.entries().entrySet().iterator();
+            return ByteSource.of(headerOf(state))
+                    .followedBy(ByteSource.of(Math.toIntExact(estimatedBytes(state)), () -> bytesOf(entries.next())));
+        }
+
+        /** Older builds can read a state for as long as it has no fences. */
+        private static byte[] headerOf(final MapState state) {
+            final List<Fence> fences = state.fences().tokens().entrySet().stream()
+                    .map(each -> new Fence(each.getKey(), each.getValue()))
+                    .toList();
+            if (fences.isEmpty()) {
+                return allocate(Long.BYTES).putLong(state.tick()).array();
+            }
+            final ByteBuffer buffer = ByteBuffer.allocate(1
+                    + Long.BYTES
+                    + Integer.BYTES
+                    + fences.stream().mapToInt(MapCodecs::lengthOf).sum());
+            buffer.put(FORMAT_WITH_FENCES).putLong(state.tick()).putInt(fences.size());
+            fences.forEach(fence -> putFence(buffer, fence));
+            return buffer.array();
+        }
+
+        private static Fences readFences(final ByteSource bytes) {
+            Fences fences = Fences.NONE;
+            for (int left = bytes.takeInt(); left > 0; left--) {
+                final Fence fence = new Fence(
+                        Bytes.of(bytes.take(bytes.takeInt())), getVersion(ByteBuffer.wrap(bytes.take(VERSION_BYTES))));
+                if (fences.tokens().containsKey(fence.name())) {
+                    throw new IllegalArgumentException("it has a fence twice");
+                }
+                fences = fences.after(fence);
+            }
+            return fences;
+        }
+
+        private static byte[] bytesOf(final Map.Entry<Bytes, Stored> entry) {
+            final ByteBuffer buffer = ByteBuffer.allocate(Math.toIntExact(
+                    lengthOf(entry.getValue()) + Integer.BYTES + entry.getKey().length()));
+            putBytes(buffer, entry.getKey());
+            putStored(buffer, entry.getValue());
+            return buffer.array();
+        }
+
+        @Override
+        public MapState read(final ByteSource bytes) {
+            final int length = bytes.remainingBytes();
+            try {
+                final byte format = bytes.take(1)[0];
+                if (format != FORMAT && format != FORMAT_WITH_FENCES) {
+                    throw new UnreadableMessageException("its format is " + format + ", must be 1 or 2", null);
+                }
+                final long tick = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
+                final Fences fences = format == FORMAT ? Fences.NONE : readFences(bytes);
+                final TreeMap<Bytes, Stored> entries = new TreeMap<>();
+                while (bytes.remainingBytes() > 0) {
+                    final Bytes key = Bytes.of(bytes.take(bytes.takeInt()));
+                    final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
+                    entries.put(key, getStored(value, ByteBuffer.wrap(bytes.take(STORED_BYTES - Integer.BYTES))));
+                }
+                return finish.apply(MapState.of(entries, tick).with(fences));
+            } catch (final BufferUnderflowException | IllegalArgumentException e) {
+                throw new UnreadableMessageException("these " + length + " bytes are not of a map", e);
+            }
+        }
+    }
+
+    private static void checkFormat(final byte format) {
+        if (format != FORMAT) {
+            throw new UnreadableMessageException("its format is " + format + ", must be 1", null);
+        }
+    }
+
+    private static long lengthOf(final Stored stored) {
+        return (long) STORED_BYTES + stored.value().length();
+    }
+
+    private static void putStored(final ByteBuffer buffer, final Stored stored) {
+        final GroupMember owner = stored.owner();
+        putBytes(buffer, stored.value());
+        putVersion(buffer, stored.version());
+        buffer.putLong(stored.endsAtTick())
+                .put((byte) (owner == null ? 0 : 1))
+                .putInt(owner == null ? 0 : owner.node().value())
+                .putInt(owner == null ? 0 : owner.number());
+    }
+
+    private static Stored getStored(final ByteBuffer buffer) {
+        return getStored(getBytes(buffer), buffer);
+    }
+
+    private static Stored getStored(final Bytes value, final ByteBuffer buffer) {
+        final Place version = getVersion(buffer);
+        final long endsAtTick = buffer.getLong();
+        final boolean isOwned = buffer.get() != 0;
+        final int node = buffer.getInt();
+        final int number = buffer.getInt();
+        return new Stored(value, version, endsAtTick, isOwned ? new GroupMember(new NodeId(node), number) : null);
+    }
+
+    private static void putVersion(final ByteBuffer buffer, final Place version) {
+        buffer.putLong(version.life()).putLong(version.index());
+    }
+
+    private static Place getVersion(final ByteBuffer buffer) {
+        return new Place(buffer.getLong(), buffer.getLong());
+    }
+
+    private static void putBytes(final ByteBuffer buffer, final Bytes bytes) {
+        buffer.putInt(bytes.length()).put(bytes.content());
+    }
+
+    private static Bytes getBytes(final ByteBuffer buffer) {
+        final int length = buffer.getInt();
+        if (length < 0 || length > buffer.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        final byte[] content = new byte[length];
+        buffer.get(content);
+        return Bytes.of(content);
+    }
+}

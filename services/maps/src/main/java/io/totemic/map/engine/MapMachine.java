@@ -1,0 +1,125 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.inspection.Content;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.memory.Footprint;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.replicated.engine.TimedMachine;
+import io.totemic.replicated.engine.core.Timed;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** {@link MapState} as a replicated state machine. */
+final class MapMachine
+        implements InspectableMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
+    private final MapState initial;
+    private final Function<MapState, Footprint> sizes;
+    private final Function<Bytes, ?> keys;
+    private final Function<Stored, ?> values;
+
+    /** {@code keys} and {@code values} decode entries for operators. */
+    MapMachine(
+            final MapState initial,
+            final Function<MapState, Footprint> sizes,
+            final Function<Bytes, ?> keys,
+            final Function<Stored, ?> values) {
+        this.initial = initial;
+        this.sizes = sizes;
+        this.keys = keys;
+        this.values = values;
+    }
+
+    @Override
+    public MapState initialState() {
+        return initial;
+    }
+
+    @Override
+    public Applied<MapState, MapResult> apply(
+            final MapState state, final MapCommand command, final GroupMember sender, final Place place) {
+        final MapState.Outcome outcome = command instanceof MapCommand.Write write
+                ? state.write(write, sender, place)
+                : state.tick((MapCommand.Tick) command);
+        return new Applied<>(outcome.state(), outcome.result());
+    }
+
+    @Override
+    public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
+        return state.retain(stayed);
+    }
+
+    @Override
+    public MapState renumbered(final MapState state, final UnaryOperator<Place> places) {
+        return state.renumbered(places);
+    }
+
+    @Override
+    public MapResult renumberedResult(final MapResult result, final UnaryOperator<Place> places) {
+        final UnaryOperator<Stored> entries = stored -> stored == null ? null : stored.renumbered(places);
+        if (result instanceof MapResult.Written written) {
+            return new MapResult.Written(
+                    places.apply(written.version()), written.isFormerKnown(), entries.apply(written.former()));
+        }
+        return result instanceof MapResult.Unmet unmet
+                ? new MapResult.Unmet(unmet.change(), entries.apply(unmet.current()))
+                : result;
+    }
+
+    @Override
+    public Timed timeOf(final MapState state) {
+        return state;
+    }
+
+    @Override
+    public MapCommand tick(final long number) {
+        return new MapCommand.Tick(number);
+    }
+
+    @Override
+    public boolean hasCounted(final MapResult result) {
+        return result.equals(new MapResult.Ticked(true));
+    }
+
+    @Override
+    public Content contentOf(final MapState state) {
+        return new Content.Entries(
+                state.entries().size(),
+                state.bytes(),
+                from ->
+                        state
+                                .entries()
+                                .tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1)))
+                                .entrySet()
+                                .stream()
+                                .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick())));
+    }
+
+    @Override
+    public Footprint footprintOf(final MapState state) {
+        return sizes.apply(state);
+    }
+
+    private Content.MapEntry describe(final Bytes key, final Stored stored, final long tick) {
+        return new Content.MapEntry(
+                new String(key.content(), StandardCharsets.ISO_8859_1),
+                () -> keys.apply(key),
+                () -> values.apply(stored),
+                stored.value().length(),
+                stored.version().toSortableString(),
+                stored.endsAtTick() == Stored.NEVER ? Optional.empty() : Optional.of(stored.endsAtTick() - tick - 1),
+                Optional.ofNullable(stored.owner()).map(GroupMember::node));
+    }
+}

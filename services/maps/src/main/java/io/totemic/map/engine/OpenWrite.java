@@ -1,0 +1,154 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.async.LockScope;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.core.ExplicitLifetime;
+import io.totemic.map.core.Hints;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
+import io.totemic.memory.core.Padding;
+import io.totemic.protocol.Capability;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.engine.Observation;
+import io.totemic.replicated.engine.Revisable;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
+
+/** A write of this node that has no answer yet. If a guard of {@link OtherSpellings} fails, the write is revised. */
+final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
+    private final EncodedWrites writes;
+    private final Hints hints;
+    private final ToLongFunction<MapState> limit;
+    private final boolean isAdmitted;
+    private final Consumer<Answer<MapResult>> client;
+    private int revisions;
+
+    // What was sent since the last result: a repetition may get the answer to any of it.
+    private boolean hadGuards;
+
+    /** The changes that count on an entry under the spelling that they have chosen. */
+    private final BitSet found = new BitSet(0);
+
+    OpenWrite(
+            final EncodedWrites writes,
+            final Hints hints,
+            final ToLongFunction<MapState> limit,
+            final boolean isAdmitted,
+            final Consumer<Answer<MapResult>> client) {
+        this.writes = writes;
+        this.hints = hints;
+        this.limit = limit;
+        this.isAdmitted = isAdmitted;
+        this.client = client;
+    }
+
+    @Override
+    public MapCommand command(final Observation<MapState> replica) {
+        final MapState state = replica.view().state();
+        final boolean keepsLifetimes = replica.capabilities().has(Capability.KEPT_LIFETIMES);
+        final List<Change> changes = new ArrayList<>(writes.changes().size());
+        final List<Change> guards = new ArrayList<>(0);
+        boolean areCanonical = hints.hasCanonicalKeys();
+        for (int i = 0; i < writes.changes().size(); i++) {
+            final EncodedKey key = writes.keys().get(i);
+            Change change = writes.changes().get(i);
+            if (!key.isPlainIn(state)) {
+                final int before = guards.size();
+                change = OtherSpellings.underStoredKey(writes, change, key, replica, guards);
+                if (guards.size() > before && state.entries().containsKey(change.key())) {
+                    found.set(i);
+                }
+            } else if (key.isExact() && change.action() == Change.Action.REMOVE) {
+                OtherSpellings.removeSuperseded(key.bytes(), state, guards);
+            }
+            areCanonical &= !key.isExact() && change.key().equals(key.bytes());
+            if (change.condition().kind() == Condition.Kind.OWN_VERSION
+                    && !replica.capabilities().has(Capability.CLIENT_LOCKS)) {
+                // An older build has joined since the removal was decided. It is decided again later.
+                change = Change.of(change.key(), Condition.ANY, Change.Action.CHECK, null);
+            }
+            change = change.withSpareTicks(hints.spareTicks());
+            changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
+        }
+        hadGuards |= changes.addAll(guards);
+        return new MapCommand.Write(
+                changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical), writes.fence());
+    }
+
+    @Override
+    public LockScope scope() {
+        return writes.scope();
+    }
+
+    @Override
+    public Optional<String> refusalOn(final Observation<MapState> replica) {
+        return writes.fence() == null || replica.capabilities().has(Capability.JOINT_GUARANTEES)
+                ? Optional.empty()
+                : Optional.of("a node runs a build that knows no fences: upgrade all nodes");
+    }
+
+    @Override
+    public boolean isProvisional() {
+        return hadGuards;
+    }
+
+    @Override
+    public boolean needsRevision(final MapResult result) {
+        final boolean isOutdated = result instanceof MapResult.Unmet unmet
+                && (unmet.change() >= writes.changes().size()
+                        || (unmet.current() == null && found.get(unmet.change())));
+        hadGuards = false;
+        found.clear();
+        revisions += isOutdated ? 1 : 0;
+        return isOutdated;
+    }
+
+    @Override
+    public int revisions() {
+        return revisions;
+    }
+
+    @Override
+    public long bytes() {
+        return writes.bytes();
+    }
+
+    /** The entries with their padding, and the one in the result: the former one, or one that fails a condition. */
+    @Override
+    public long addedBytes(final MapState state) {
+        long bytes = 0;
+        Padding padding = Padding.NONE;
+        for (final Change change : writes.changes()) {
+            padding = padding.plus(EncodedWrites.bytesOf(change));
+            if (hints.wantsFormer() || change.condition().kind() != Condition.Kind.ANY) {
+                final Stored current = state.entries().get(change.key());
+                bytes = Math.max(bytes, current == null ? 0 : current.value().length());
+            }
+        }
+        bytes += Math.max(padding.inSmallRegions(), padding.inLargeRegions());
+        return bytes + (long) MapState.ENTRY_BYTES * writes.changes().size();
+    }
+
+    @Override
+    public boolean isAdmitted() {
+        return isAdmitted;
+    }
+
+    @Override
+    public void answer(final Answer<MapResult> answer) {
+        client.accept(answer);
+    }
+}

@@ -1,0 +1,64 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.map.engine;
+
+import io.totemic.map.EncodedWrites;
+import io.totemic.map.Refusals;
+import io.totemic.map.ReplicatedMap.NotDone;
+import io.totemic.map.core.Hints;
+import io.totemic.map.core.MapCommand;
+import io.totemic.map.core.MapState;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.MapResult;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.engine.ReplicaClient;
+import io.totemic.replicated.engine.Request;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Turns the writes of this node into requests to its replica. Part of the actor. */
+record Sender(
+        ReplicaClient<MapState, MapCommand, MapResult> replica,
+        Supplier<Role> role,
+        MapLimit limit,
+        RememberedEntries<?, ?> remembered,
+        SessionEntries sessions,
+        boolean hasSpellings) {
+
+    /**
+     * Has a write made. Returns what ends its patience.
+     *
+     * @param turn null if the write neither claims nor ends one
+     * @param isAdmitted see {@link Request#isAdmitted}
+     */
+    Runnable send(
+            final EncodedWrites writes,
+            final Hints.Turn turn,
+            final boolean isAdmitted,
+            final Consumer<WriteOutcome> client) {
+        final boolean isTimed = Change.isAnyTimed(writes.changes());
+        final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
+        final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
+        final Consumer<WriteOutcome> onOutcome = sessions.onSent(writes);
+        final long number = replica.add(new OpenWrite(
+                writes,
+                new Hints(writes.wantsFormer(), hasSpellings && writes.session() == 0, spareTicks, turn),
+                limit::forWriteTo,
+                isAdmitted,
+                answer -> {
+                    onAnswered.run();
+                    final WriteOutcome outcome = WriteOutcome.of(answer, role.get(), limit);
+                    remembered.onResult(outcome.result());
+                    onOutcome.accept(outcome);
+                    client.accept(outcome);
+                }));
+        return () -> replica.expire(number);
+    }
+
+    /** Why nothing is written now. */
+    NotDone<?, ?> obstacle() {
+        return Refusals.of(replica.obstacle(), role.get());
+    }
+}

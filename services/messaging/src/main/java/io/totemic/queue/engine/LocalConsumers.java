@@ -1,0 +1,176 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.Delivery;
+import io.totemic.queue.core.ConsumerId;
+import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Worker;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.RetryPolicy;
+import io.totemic.replicated.engine.Draft;
+import io.totemic.replicated.engine.OpenReplica;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** The {@link Worker}s of one node with their deliveries. Their settlements go out in batches. Part of the actor. */
+final class LocalConsumers {
+
+    private static final int BATCH_MAX = 512;
+
+    private final class Local implements Worker.Effects, Delivery.Line {
+        private final QueueSignal.Consume wish;
+        private final Worker worker;
+
+        Local(final QueueSignal.Consume wish) {
+            this.wish = wish;
+            worker = new Worker(wish.consumer(), wish.slots(), wish.policy(), this);
+        }
+
+        @Override
+        public void start(final StoredJob job) {
+            final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
+            verdicts.put(job.claim(), verdict);
+            wish.receiver()
+                    .accept(new Delivery(
+                            job.claim(),
+                            job.value(),
+                            job.attempts(),
+                            job.dueMs(),
+                            () -> Timekeeper.skippedBy(job),
+                            verdict,
+                            this));
+        }
+
+        @Override
+        public void lose(final JobClaim claim) {
+            verdicts.remove(claim).complete(false);
+        }
+
+        @Override
+        public void settle(final QueueCommand.Settlement settlement) {
+            unsent.add(settlement);
+            settlers.put(settlement.claim(), worker);
+        }
+
+        @Override
+        public void announce(final QueueCommand command) {
+            send.accept(command);
+        }
+
+        @Override
+        public void end(final JobClaim claim, final Ending ending, final String error) {
+            self.tell(new QueueSignal.Handled(wish.consumer(), claim, ending, error));
+        }
+
+        @Override
+        public CompletionStage<Boolean> extend(final JobClaim claim, final int seconds) {
+            return replica.execute(Draft.of(new QueueCommand.Extend(claim, seconds)))
+                    .thenApply(QueueResult::isAccepted);
+        }
+    }
+
+    private final ActorRef<QueueSignal> self;
+    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final Consumer<QueueCommand> send;
+    private final Map<Long, Local> byNumber = new LinkedHashMap<>();
+    private final Map<JobClaim, CompletableFuture<Boolean>> verdicts = new LinkedHashMap<>();
+    private final Map<JobClaim, Worker> settlers = new HashMap<>();
+    private final List<QueueCommand.Settlement> unsent = new ArrayList<>();
+
+    LocalConsumers(
+            final ActorRef<QueueSignal> self,
+            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final Consumer<QueueCommand> send) {
+        this.self = self;
+        this.replica = replica;
+        this.send = send;
+    }
+
+    void add(final QueueSignal.Consume wish) {
+        byNumber.put(wish.consumer(), new Local(wish));
+    }
+
+    Optional<Worker> worker(final long number) {
+        return Optional.ofNullable(byNumber.get(number)).map(local -> local.worker);
+    }
+
+    Stream<Worker> workers() {
+        return byNumber.values().stream().map(local -> local.worker);
+    }
+
+    void onState(final QueueState state, final GroupMember member) {
+        // An offer that was given up as unconfirmed may still have been applied, after its worker was forgotten.
+        for (final ConsumerId id : state.consumers()
+                .byId()
+                .subMap(new ConsumerId(member, 0), new ConsumerId(member, Long.MAX_VALUE))
+                .keySet()) {
+            if (!byNumber.containsKey(id.number())) {
+                add(new QueueSignal.Consume(id.number(), 0, RetryPolicy.DEFAULT, none -> {}, () -> {}));
+                byNumber.get(id.number()).worker.close();
+            }
+        }
+        byNumber.values().forEach(local -> local.worker.onState(state, member));
+        for (int from = 0; from < unsent.size(); from += BATCH_MAX) {
+            send.accept(new QueueCommand.Settle(
+                    List.copyOf(unsent.subList(from, Math.min(unsent.size(), from + BATCH_MAX)))));
+        }
+        unsent.clear();
+    }
+
+    void forgetClosed() {
+        for (final Iterator<Local> all = byNumber.values().iterator(); all.hasNext(); ) {
+            final Local local = all.next();
+            if (local.worker.isOver()) {
+                all.remove();
+                local.wish.onOver().run();
+            }
+        }
+    }
+
+    void onAnswered(final QueueCommand command, final Optional<QueueResult> result) {
+        if (command instanceof QueueCommand.Offer offer) {
+            worker(offer.consumer()).ifPresent(Worker::onAnnounced);
+        } else if (command instanceof QueueCommand.Withdraw withdraw) {
+            worker(withdraw.consumer()).ifPresent(Worker::onAnnounced);
+        } else if (command instanceof QueueCommand.Settle settle) {
+            if (result.orElse(null) instanceof QueueResult.Accepted accepted) {
+                for (int i = 0; i < settle.settlements().size(); i++) {
+                    onSettled(settle.settlements().get(i), accepted.each().get(i));
+                }
+            } else {
+                unsent.addAll(settle.settlements());
+            }
+        }
+    }
+
+    private void onSettled(final QueueCommand.Settlement settlement, final boolean isAccepted) {
+        settlers.remove(settlement.claim()).onSettled(settlement.claim());
+        final CompletableFuture<Boolean> verdict = verdicts.remove(settlement.claim());
+        if (verdict != null && (!isAccepted || settlement.ending() == Ending.DONE)) {
+            verdict.complete(isAccepted);
+        }
+    }
+
+    /** No claim will be confirmed any more. */
+    void onStopped() {
+        verdicts.values().forEach(verdict -> verdict.complete(false));
+    }
+}

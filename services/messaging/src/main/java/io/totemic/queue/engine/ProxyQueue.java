@@ -1,0 +1,209 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.Subscription;
+import io.totemic.memory.StateLimit;
+import io.totemic.queue.Delivery;
+import io.totemic.queue.QueueEngine;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.JobTable;
+import io.totemic.queue.core.Phase;
+import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.data.NewJob;
+import io.totemic.queue.data.RetryPolicy;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.engine.Draft;
+import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** A queue on one node, as its application, its clients and operators use it. Safe from any thread. */
+@InternalApi
+public final class ProxyQueue implements QueueStore, OpenState {
+
+    private static final int CONSUMERS_MAX = 1_024;
+    private static final int PAGE_BYTES = 256 * 1024;
+    private static final int PAGE_JOBS = 1_000;
+
+    /** A consumer on this node. */
+    public interface Consumption extends Subscription {
+        /** Takes so many jobs at a time from now on, which may be none. */
+        void resize(int slots);
+    }
+
+    private final QueueMachine machine;
+    private final InstantSource clock;
+    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final ActorRef<QueueSignal> actor;
+    private final Semaphore consumers = new Semaphore(CONSUMERS_MAX);
+    private final AtomicLong lastConsumer = new AtomicLong();
+
+    /** Keeps at most one {@code Review} in the mailbox, and none before the actor exists. */
+    private final AtomicBoolean isReviewDue = new AtomicBoolean(true);
+
+    ProxyQueue(final TotemicNode node, final String group, final QueueEngine.Choices settings) {
+        final NodeServices services = NodeServices.of(node);
+        machine = new QueueMachine(
+                new StateLimit(
+                        services.budget(), group, settings.limitBytes(), "queue", "QueueSettings.withLimitBytes"),
+                settings.codec());
+        clock = settings.clock().orElseGet(() -> services.resources().wallClock());
+        final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
+                .durable();
+        replica = new OpenReplica<>(
+                node,
+                ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),
+                this::onChange);
+        actor = services.spawn(
+                QueueActor.create(node, replica, clock, isReviewDue), "totemic-queue", ReplicaDispatcher.PROPS);
+        actor.tell(new QueueSignal.Review());
+        whenStopped().thenRun(() -> actor.tell(new QueueSignal.Stopped()));
+        if (settings.limitBytes() != QueueSettings.LIMIT_BYTES) {
+            node.quorum().lease().thenRun(() -> services.budget().checkLimit(group, settings.limitBytes()));
+        }
+    }
+
+    private void onChange() {
+        if (!isReviewDue.getAndSet(true)) {
+            actor.tell(new QueueSignal.Review());
+        }
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return replica.obstacle();
+    }
+
+    @Override
+    public CompletionStage<Optional<Place>> put(final NewJob job) {
+        try {
+            if (job.schedule() != null
+                    && Occurrences.parse(job.schedule()).next(0, clock.millis()) == Occurrences.NEVER) {
+                throw new IllegalArgumentException("the schedule \"" + job.schedule() + "\" is never due");
+            }
+        } catch (final RuntimeException wrong) {
+            return CompletableFuture.failedFuture(
+                    new CompletionException(new NotDoneException(Reason.REFUSED, String.valueOf(wrong.getMessage()))));
+        }
+        final long sentMs = clock.millis();
+        return replica.execute(new Draft<>(
+                        StoredJob.OVERHEAD_BYTES + job.value().length(),
+                        job.delayS() > 0,
+                        (state, spareTicks) -> new QueueCommand.Put(
+                                job, machine.limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs)))
+                .thenApply(this::placeOf);
+    }
+
+    private Optional<Place> placeOf(final QueueResult result) {
+        if (result instanceof QueueResult.Full full) {
+            throw new NotDoneException(Reason.FULL, machine.limit().onFull(full.bytes()));
+        }
+        return result instanceof QueueResult.Added added ? Optional.of(added.place()) : Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<Boolean> cancel(final String id) {
+        return change(id, new QueueCommand.Cancel(id));
+    }
+
+    @Override
+    public CompletionStage<Boolean> retry(final String id) {
+        return change(id, new QueueCommand.Retry(id));
+    }
+
+    private CompletionStage<Boolean> change(final String id, final QueueCommand command) {
+        return replica.execute(new Draft<>(id.length(), false, (state, spareTicks) -> command))
+                .thenApply(QueueResult::isAccepted);
+    }
+
+    /** Reads after an empty command, which unlike a read is repeated through a change of the ring. */
+    @Override
+    public CompletionStage<Survey> survey(final String deadAfter) {
+        return replica.inquire(new QueueCommand.Settle(List.of())).thenApply(applied -> {
+            final JobTable jobs = replica.latest().orElseThrow().view().state().jobs();
+            return new Survey(QueueMachine.countsOf(jobs), deadAfter == null ? List.of() : deadAfter(jobs, deadAfter));
+        });
+    }
+
+    private static List<Dead> deadAfter(final JobTable jobs, final String id) {
+        final List<Dead> page = new ArrayList<>();
+        long bytes = 0;
+        for (final StoredJob job : jobs.from(Phase.DEAD, 0, id + Character.MIN_VALUE)) {
+            bytes += job.bytes() - StoredJob.OVERHEAD_BYTES;
+            if (page.size() == PAGE_JOBS || (bytes > PAGE_BYTES && !page.isEmpty())) {
+                break;
+            }
+            page.add(new Dead(job.id(), job.value(), job.attempts(), job.error()));
+        }
+        return page;
+    }
+
+    @Override
+    public Consumption consume(final int slots, final RetryPolicy policy, final Consumer<Delivery> receiver) {
+        if (!consumers.tryAcquire()) {
+            throw new IllegalStateException(
+                    "a queue can have at most " + CONSUMERS_MAX + " consumers on one node: use fewer, with more slots");
+        }
+        final long number = lastConsumer.incrementAndGet();
+        actor.tell(new QueueSignal.Consume(number, slots, policy, receiver, consumers::release));
+        return new Consumption() {
+            @Override
+            public void resize(final int newSlots) {
+                actor.tell(new QueueSignal.Resize(number, newSlots));
+            }
+
+            @Override
+            public void close() {
+                actor.tell(new QueueSignal.Unsubscribe(number));
+            }
+        };
+    }
+
+    @Override
+    public CompletionStage<?> destroy() {
+        return replica.destroy();
+    }
+
+    @Override
+    public boolean isClosed() {
+        return replica.service().isClosed();
+    }
+
+    @Override
+    public void close() {
+        if (replica.service().refuseCalls()) {
+            actor.tell(new QueueSignal.Close());
+        }
+    }
+
+    @Override
+    public CompletionStage<?> whenStopped() {
+        return replica.service().whenStopped();
+    }
+}

@@ -1,0 +1,205 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.calls.NodeUsers;
+import io.totemic.calls.WholeSteps;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.Worker;
+import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.engine.Draft;
+import io.totemic.replicated.engine.Observation;
+import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.spi.NodeServices;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/** What a node does for a queue beside replicating it: runs its consumers, keeps its time, and drains it at the end. */
+final class QueueActor extends AbstractBehavior<QueueSignal> {
+
+    private static final Duration CUT_OFF_AFTER = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private enum Stage {
+        OPEN,
+        DRAINING,
+        DRAINED
+    }
+
+    private final TimerScheduler<QueueSignal> timers;
+    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final AtomicBoolean isReviewDue;
+    private final ActorRef<QueueSignal> self;
+    private final LocalConsumers consumers;
+    private final Timekeeper timekeeper;
+    private final NodeUsers.User user;
+    private Stage stage = Stage.OPEN;
+    private boolean isServing;
+    private boolean isCutOff;
+
+    static Behavior<QueueSignal> create(
+            final TotemicNode node,
+            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final InstantSource clock,
+            final AtomicBoolean isReviewDue) {
+        return WholeSteps.only(Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new QueueActor(context, timers, node, replica, clock, isReviewDue))));
+    }
+
+    private QueueActor(
+            final ActorContext<QueueSignal> context,
+            final TimerScheduler<QueueSignal> timers,
+            final TotemicNode node,
+            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final InstantSource clock,
+            final AtomicBoolean isReviewDue) {
+        super(context);
+        this.timers = timers;
+        this.replica = replica;
+        this.isReviewDue = isReviewDue;
+        self = context.getSelf();
+        consumers = new LocalConsumers(self, replica, this::send);
+        timekeeper = new Timekeeper(node, clock, this::send);
+        user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
+        node.quorum()
+                .subscribe(context.messageAdapter(
+                        VoteQuorum.VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
+    }
+
+    @Override
+    public Receive<QueueSignal> createReceive() {
+        return newReceiveBuilder()
+                .onMessage(QueueSignal.Review.class, message -> review())
+                .onMessage(QueueSignal.ClockDue.class, message -> reviewSoon())
+                .onMessage(QueueSignal.NotConfirmed.class, message -> {
+                    getContext()
+                            .scheduleOnce(PAUSE, self, new QueueSignal.Answered(message.command(), Optional.empty()));
+                    return this;
+                })
+                .onMessage(QueueSignal.Stopped.class, message -> Behaviors.stopped())
+                .onAnyMessage(this::onMessage)
+                .onSignal(PostStop.class, signal -> {
+                    consumers.onStopped();
+                    user.close();
+                    // After a failure of this actor, the replica must not stay with consumers that nobody runs.
+                    replica.service().close();
+                    return this;
+                })
+                .build();
+    }
+
+    private Behavior<QueueSignal> onMessage(final QueueSignal message) {
+        if (message instanceof QueueSignal.Handled handled) {
+            consumers
+                    .worker(handled.consumer())
+                    .orElseThrow()
+                    .onHandled(handled.claim(), handled.ending(), handled.error());
+        } else if (message instanceof QueueSignal.Answered answered) {
+            consumers.onAnswered(answered.command(), answered.result());
+            timekeeper.onAnswered(answered.command());
+        } else if (message instanceof QueueSignal.Consume consume) {
+            consumers.add(consume);
+        } else if (message instanceof QueueSignal.Resize resize) {
+            consumers.worker(resize.consumer()).ifPresent(worker -> worker.resize(resize.slots()));
+        } else if (message instanceof QueueSignal.Unsubscribe gone) {
+            consumers.worker(gone.consumer()).ifPresent(Worker::close);
+        } else if (message instanceof QueueSignal.VerdictReceived received) {
+            timekeeper.onVerdict(received.verdict());
+        } else if (message instanceof QueueSignal.CutOff) {
+            isCutOff = true;
+            consumers.workers().forEach(Worker::onCutOff);
+        } else if (message instanceof QueueSignal.Leaving) {
+            // If the node gave up waiting instead, others would take its locks for still in use.
+            drain(message, NodeUsers.waitedFor(getContext().getSystem()).minusSeconds(1));
+        } else if (message instanceof QueueSignal.Close) {
+            drain(message, QueueStore.CLOSED_WITHIN);
+        } else if (message instanceof QueueSignal.Overdue) {
+            consumers.workers().forEach(Worker::onCutOff);
+            stage = Stage.DRAINED;
+        }
+        return reviewSoon();
+    }
+
+    private void drain(final QueueSignal cause, final Duration atMost) {
+        stage = stage == Stage.OPEN ? Stage.DRAINING : stage;
+        timers.startSingleTimer(cause, new QueueSignal.Overdue(), atMost);
+    }
+
+    /** One review serves all messages that are in the mailbox now. */
+    private Behavior<QueueSignal> reviewSoon() {
+        if (!isReviewDue.getAndSet(true)) {
+            self.tell(new QueueSignal.Review());
+        }
+        return this;
+    }
+
+    private Behavior<QueueSignal> review() {
+        isReviewDue.set(false);
+        final Observation<QueueState> now = replica.latest().orElse(null);
+        final boolean hasEnded = now != null && now.ended().isPresent();
+        onServing(now != null && !hasEnded && now.view().isServing());
+        if (stage != Stage.OPEN) {
+            consumers.workers().forEach(Worker::close);
+        }
+        if (hasEnded) {
+            consumers.onStopped();
+        } else if (isServing && !(stage == Stage.DRAINED && replica.service().isClosed())) {
+            consumers.onState(now.view().state(), now.view().self());
+            timekeeper
+                    .onState(now.view().state())
+                    .ifPresent(delay -> timers.startSingleTimer(new QueueSignal.ClockDue(), delay));
+        }
+        consumers.forgetClosed();
+        if (stage == Stage.DRAINING && consumers.workers().noneMatch(this::isWorthWaitingFor)) {
+            stage = Stage.DRAINED;
+        }
+        if (stage == Stage.DRAINED) {
+            user.letGo();
+            if (replica.service().isClosed()) {
+                replica.service().close();
+            }
+        }
+        return this;
+    }
+
+    private void onServing(final boolean isServingNow) {
+        if (isServing && !isServingNow) {
+            timers.startSingleTimer(new QueueSignal.CutOff(), CUT_OFF_AFTER);
+        } else if (!isServing && isServingNow) {
+            timers.cancel(new QueueSignal.CutOff());
+            isCutOff = false;
+        }
+        isServing = isServingNow;
+    }
+
+    private boolean isWorthWaitingFor(final Worker worker) {
+        return isServing || worker.hasHandlers() || (worker.hasClaims() && !isCutOff);
+    }
+
+    private void send(final QueueCommand command) {
+        replica.service()
+                .submit(
+                        new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command)),
+                        answer -> self.tell(
+                                answer instanceof ReplicatedStateMachine.Done<QueueResult> done
+                                        ? new QueueSignal.Answered(command, Optional.of(done.result()))
+                                        : new QueueSignal.NotConfirmed(command)));
+    }
+}

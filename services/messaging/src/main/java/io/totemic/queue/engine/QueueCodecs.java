@@ -1,0 +1,241 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import static io.totemic.messaging.Fields.readBytes;
+import static io.totemic.messaging.Fields.readList;
+import static io.totemic.messaging.Fields.readPlace;
+import static io.totemic.messaging.Fields.require;
+import static io.totemic.messaging.Fields.writeBytes;
+import static io.totemic.messaging.Fields.writeList;
+import static io.totemic.messaging.Fields.writePlace;
+
+import io.totemic.PayloadCodec;
+import io.totemic.messaging.Fields;
+import io.totemic.queue.core.QueueCommand;
+import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.NewJob;
+import io.totemic.queue.data.RetryPolicy;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The commands and results of a queue, as they are sent and stored. Big-endian. Each begins with its format, u8 = 1,
+ * and its type, u8. Further bytes are ignored. {@link Fields} has the rest of the notation.
+ *
+ * <pre>
+ * text      as DataOutput.writeUTF; a text? is empty if it is absent
+ * policy    ack wait i32, attempts i32, first back-off i32, longest back-off i32
+ *
+ * 1 put       id text?, bytes, delay i32, has instant u8, then that i64, schedule text?, limit i64, spare ticks u8,
+ *             sent at i64
+ * 2 cancel    id text
+ * 3 retry     id text
+ * 4 offer     consumer i64, slots i32, seen slots i32, is leaving u8, policy
+ * 5 withdraw  consumer i64
+ * 6 settle    list of: id text, place, ending u8, error text
+ * 7 extend    id text, place, ticks i32
+ * 8 clock     instant i64, majority i32
+ * 9 plan      list of: id text, rank i64, instant i64
+ * 10 tick     number i64
+ *
+ * 1 added     place
+ * 2 full      bytes i64
+ * 3 accepted  list of u8
+ * </pre>
+ */
+final class QueueCodecs {
+
+    private static final byte FORMAT = 1;
+
+    static final PayloadCodec<QueueCommand> COMMANDS = codec(QueueCodecs::writeCommand, QueueCodecs::readCommand);
+    static final PayloadCodec<QueueResult> RESULTS = codec(QueueCodecs::writeResult, QueueCodecs::readResult);
+
+    private static final int PUT = 1;
+    private static final int CANCEL = 2;
+    private static final int RETRY = 3;
+    private static final int OFFER = 4;
+    private static final int WITHDRAW = 5;
+    private static final int SETTLE = 6;
+    private static final int EXTEND = 7;
+    private static final int CLOCK = 8;
+    private static final int PLAN = 9;
+    private static final int TICK = 10;
+    private static final int ADDED = 1;
+    private static final int FULL = 2;
+    private static final int ACCEPTED = 3;
+
+    /** Endings are sent as their positions in this list. */
+    private static final List<Ending> ENDINGS = List.of(Ending.DONE, Ending.FAILED, Ending.REJECTED, Ending.RETURNED);
+
+    private QueueCodecs() {}
+
+    static <T> PayloadCodec<T> codec(final Fields.Writing<T> writing, final Fields.Reading<T> reading) {
+        return Fields.codec(
+                "a queue",
+                (value, out) -> {
+                    out.write(FORMAT);
+                    writing.write(value, out);
+                },
+                in -> {
+                    require(in.readByte() == FORMAT, "their format is unknown");
+                    return reading.read(in);
+                });
+    }
+
+    private static void writeCommand(final QueueCommand command, final DataOutputStream out) throws IOException {
+        if (command instanceof QueueCommand.Put put) {
+            out.write(PUT);
+            writePut(put, out);
+        } else if (command instanceof QueueCommand.Cancel cancel) {
+            out.write(CANCEL);
+            out.writeUTF(cancel.id());
+        } else if (command instanceof QueueCommand.Retry retry) {
+            out.write(RETRY);
+            out.writeUTF(retry.id());
+        } else if (command instanceof QueueCommand.Offer offer) {
+            out.write(OFFER);
+            out.writeLong(offer.consumer());
+            out.writeInt(offer.slots());
+            out.writeInt(offer.seenSlots());
+            out.writeBoolean(offer.isLeaving());
+            writePolicy(offer.policy(), out);
+        } else if (command instanceof QueueCommand.Withdraw withdraw) {
+            out.write(WITHDRAW);
+            out.writeLong(withdraw.consumer());
+        } else if (command instanceof QueueCommand.Settle settle) {
+            out.write(SETTLE);
+            writeList(settle.settlements(), QueueCodecs::writeSettlement, out);
+        } else if (command instanceof QueueCommand.Extend extend) {
+            out.write(EXTEND);
+            writeClaim(extend.claim(), out);
+            out.writeInt(extend.ticks());
+        } else if (command instanceof QueueCommand.ReportClock report) {
+            out.write(CLOCK);
+            out.writeLong(report.nowMs());
+            out.writeInt(report.majority());
+        } else if (command instanceof QueueCommand.Plan plan) {
+            out.write(PLAN);
+            writeList(plan.occurrences(), QueueCodecs::writeOccurrence, out);
+        } else {
+            out.write(TICK);
+            out.writeLong(((QueueCommand.Tick) command).number());
+        }
+    }
+
+    private static QueueCommand readCommand(final DataInputStream in) throws IOException {
+        return switch (in.readUnsignedByte()) {
+            case PUT ->
+                new QueueCommand.Put(
+                        new NewJob(
+                                readOptional(in),
+                                readBytes(in),
+                                in.readInt(),
+                                in.readBoolean() ? in.readLong() : null,
+                                readOptional(in)),
+                        in.readLong(),
+                        in.readUnsignedByte(),
+                        in.readLong());
+            case CANCEL -> new QueueCommand.Cancel(in.readUTF());
+            case RETRY -> new QueueCommand.Retry(in.readUTF());
+            case OFFER ->
+                new QueueCommand.Offer(in.readLong(), in.readInt(), in.readInt(), in.readBoolean(), readPolicy(in));
+            case WITHDRAW -> new QueueCommand.Withdraw(in.readLong());
+            case SETTLE ->
+                new QueueCommand.Settle(readList(
+                        in,
+                        item -> new QueueCommand.Settlement(
+                                readClaim(item), ENDINGS.get(item.readByte()), item.readUTF())));
+            case EXTEND -> new QueueCommand.Extend(readClaim(in), in.readInt());
+            case CLOCK -> new QueueCommand.ReportClock(in.readLong(), in.readInt());
+            case PLAN ->
+                new QueueCommand.Plan(readList(
+                        in, item -> new QueueCommand.Occurrence(item.readUTF(), item.readLong(), item.readLong())));
+            case TICK -> new QueueCommand.Tick(in.readLong());
+            default -> throw new IOException("the type of the command is unknown");
+        };
+    }
+
+    private static void writePut(final QueueCommand.Put put, final DataOutputStream out) throws IOException {
+        final NewJob job = put.job();
+        out.writeUTF(Objects.toString(job.id(), ""));
+        writeBytes(job.value(), out);
+        out.writeInt(job.delayS());
+        out.writeBoolean(job.atMs() != null);
+        if (job.atMs() != null) {
+            out.writeLong(job.atMs());
+        }
+        out.writeUTF(Objects.toString(job.schedule(), ""));
+        out.writeLong(put.limitBytes());
+        out.write(put.spareTicks());
+        out.writeLong(put.sentMs());
+    }
+
+    private static void writeSettlement(final QueueCommand.Settlement settlement, final DataOutputStream out)
+            throws IOException {
+        writeClaim(settlement.claim(), out);
+        out.write(ENDINGS.indexOf(settlement.ending()));
+        out.writeUTF(settlement.error());
+    }
+
+    private static void writeOccurrence(final QueueCommand.Occurrence next, final DataOutputStream out)
+            throws IOException {
+        out.writeUTF(next.id());
+        out.writeLong(next.rank());
+        out.writeLong(next.atMs());
+    }
+
+    private static void writeResult(final QueueResult result, final DataOutputStream out) throws IOException {
+        if (result instanceof QueueResult.Added added) {
+            out.write(ADDED);
+            writePlace(added.place(), out);
+        } else if (result instanceof QueueResult.Full full) {
+            out.write(FULL);
+            out.writeLong(full.bytes());
+        } else {
+            out.write(ACCEPTED);
+            writeList(((QueueResult.Accepted) result).each(), (item, to) -> to.writeBoolean(item), out);
+        }
+    }
+
+    private static QueueResult readResult(final DataInputStream in) throws IOException {
+        return switch (in.readUnsignedByte()) {
+            case ADDED -> new QueueResult.Added(readPlace(in));
+            case FULL -> new QueueResult.Full(in.readLong());
+            case ACCEPTED -> new QueueResult.Accepted(readList(in, DataInputStream::readBoolean));
+            default -> throw new IOException("the type of the result is unknown");
+        };
+    }
+
+    private static String readOptional(final DataInputStream in) throws IOException {
+        final String text = in.readUTF();
+        return text.isEmpty() ? null : text;
+    }
+
+    private static void writeClaim(final JobClaim claim, final DataOutputStream out) throws IOException {
+        out.writeUTF(claim.id());
+        writePlace(claim.token(), out);
+    }
+
+    private static JobClaim readClaim(final DataInputStream in) throws IOException {
+        return new JobClaim(in.readUTF(), readPlace(in));
+    }
+
+    static void writePolicy(final RetryPolicy policy, final DataOutputStream out) throws IOException {
+        out.writeInt(policy.ackWait());
+        out.writeInt(policy.maxAttempts());
+        out.writeInt(policy.firstBackoff());
+        out.writeInt(policy.maxBackoff());
+    }
+
+    static RetryPolicy readPolicy(final DataInputStream in) throws IOException {
+        return new RetryPolicy(in.readInt(), in.readInt(), in.readInt(), in.readInt());
+    }
+}

@@ -1,0 +1,280 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.topic.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.log.NodeLoggers;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
+import io.totemic.map.Subscription;
+import io.totemic.map.data.Bytes;
+import io.totemic.memory.StateLimit;
+import io.totemic.protocol.Capability;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.Usage;
+import io.totemic.replicated.engine.Draft;
+import io.totemic.replicated.engine.Observation;
+import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.topic.From;
+import io.totemic.topic.TopicEngine;
+import io.totemic.topic.TopicStore;
+import io.totemic.topic.core.TopicCommand;
+import io.totemic.topic.core.TopicResult;
+import io.totemic.topic.core.TopicState;
+import io.totemic.topic.data.Page;
+import io.totemic.topic.data.Retention;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.Done;
+import org.slf4j.Logger;
+
+/** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
+@InternalApi
+public final class ProxyTopic implements TopicStore, OpenState {
+
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+
+    private final String group;
+    private final NodeServices services;
+    private final Optional<Retention> wanted;
+    private final List<Runnable> followers = new CopyOnWriteArrayList<>();
+    private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
+    private final AtomicBoolean isWakeDue = new AtomicBoolean();
+    private final OpenReplica<TopicState, TopicCommand, TopicResult> replica;
+
+    /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
+    private volatile TopicState served;
+
+    private boolean wasServing;
+    private boolean isConfiguring;
+    private boolean hasConfigured;
+
+    ProxyTopic(final TotemicNode node, final String group, final TopicEngine.Choices<?> settings) {
+        this.group = group;
+        services = NodeServices.of(node);
+        wanted = settings.retention();
+        final var type = new ReplicatedType<>(
+                group,
+                new TopicMachine(services.budget(), settings.codec()),
+                settings.replication().with(TopicCodecs.COMMANDS, TopicCodecs.STATES),
+                Optional.of(TopicCodecs.RESULTS),
+                settings.timeout(),
+                Usage.CALLS);
+        // The actor may report a state before the field is set.
+        synchronized (this) {
+            replica = new OpenReplica<>(node, type, this::onObserved);
+            wanted.ifPresent(this::configure);
+        }
+        whenStopped().thenRun(this::tellFollowers);
+    }
+
+    private void onObserved() {
+        if (takeNews()) {
+            if (served != null) {
+                hasServed.complete(null);
+            }
+            tellFollowers();
+        }
+    }
+
+    private synchronized boolean takeNews() {
+        final Observation<TopicState> now = replica.latest().orElseThrow();
+        if (!now.view().isServing()) {
+            wasServing = false;
+            return now.ended().isPresent();
+        }
+        final TopicState state = now.view().state();
+        final boolean isNews = !wasServing
+                || !state.log().end().equals(served.log().end())
+                || !state.agreedAt().equals(served.agreedAt());
+        report(state);
+        wasServing = true;
+        served = state;
+        configureIfDue();
+        return isNews;
+    }
+
+    private void report(final TopicState state) {
+        if (served == null) {
+            wanted.filter(own -> own.bytes() != Retention.DEFAULT.bytes())
+                    .ifPresent(own -> services.budget().checkLimit(group, own.bytes()));
+        } else if (wanted.isPresent()
+                && wanted.equals(served.configured())
+                && state.configured().isPresent()
+                && !wanted.equals(state.configured())) {
+            REPLICA.warn(
+                    "{}: another node has changed the retention from {} to {}. Give all nodes the same TopicSettings",
+                    group,
+                    wanted.get(),
+                    state.retention());
+        }
+    }
+
+    /** Only once, so that nodes with different settings do not take turns; and again if the state was lost. */
+    private void configureIfDue() {
+        if (wasServing
+                && !isConfiguring
+                && (!hasConfigured || served.configured().isEmpty())) {
+            wanted.ifPresent(this::configure);
+        }
+    }
+
+    private void configure(final Retention retention) {
+        isConfiguring = true;
+        replica.service().submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
+    }
+
+    private synchronized void onConfigured(final ReplicatedStateMachine.Answer<TopicResult> answer) {
+        isConfiguring = false;
+        hasConfigured = answer instanceof ReplicatedStateMachine.Done<TopicResult>;
+        if (!hasConfigured && !(answer instanceof ReplicatedStateMachine.Refused<TopicResult>)) {
+            configureIfDue();
+        }
+    }
+
+    private void tellFollowers() {
+        followers.forEach(Runnable::run);
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        return replica.obstacle();
+    }
+
+    @Override
+    public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        final AtomicReference<Place> confirmed = new AtomicReference<>();
+        return placeOf(replica.execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) -> {
+            confirmed.compareAndSet(null, state.last());
+            final long paddingBytes = services.budget().bytesOf(state.log().padding());
+            final boolean mayConfirm =
+                    replica.latest().orElseThrow().capabilities().has(Capability.CONFIRMED_EVENTS);
+            return new TopicCommand.Publish(
+                    key,
+                    value,
+                    limit(Retention.BYTES_MAX).forWrite(paddingBytes),
+                    mayConfirm ? confirmed.get() : Place.NONE);
+        })));
+    }
+
+    @Override
+    public CompletionStage<Place> lastPlace() {
+        return placeOf(replica.inquire(new TopicCommand.FindEnd()));
+    }
+
+    private CompletionStage<Place> placeOf(final CompletionStage<TopicResult> outcome) {
+        return outcome.thenApply(result -> {
+            if (result instanceof TopicResult.Full full) {
+                throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
+            }
+            // A repeated command gets the result of its first attempt, and a new life may have moved that place.
+            if (result instanceof TopicResult.Accepted accepted
+                    && accepted.end().life() >= served.last().life()) {
+                return accepted.end();
+            }
+            throw new NotDoneException(Reason.UNKNOWN, "the topic was recovered from an older state during this call");
+        });
+    }
+
+    private StateLimit limit(final long ownBytes) {
+        return new StateLimit(services.budget(), group, ownBytes, "topic", "TopicSettings.withMaxBytes");
+    }
+
+    @Override
+    public CompletionStage<Void> destroy() {
+        return replica.destroy();
+    }
+
+    @Override
+    public CompletableFuture<Page> read(final From from, final Bytes prefix) {
+        final TopicState state = served;
+        if (state == null) {
+            // This runs on the actor, so it only fixes the start. Others may have published since this node joined.
+            return hasServed.thenApply(
+                    first -> Page.startingAfter(from instanceof From.Now ? served.agreedAt() : startOf(from, served)));
+        }
+        final Place after = startOf(from, state);
+        if (!state.isBehind(after)) {
+            return CompletableFuture.completedFuture(state.page(after, prefix));
+        }
+        // Only the latest state tells whether this replica lags, or the place is not of this topic.
+        return replica.service()
+                .read()
+                .thenApply(answer -> {
+                    if (answer instanceof ReplicatedStateMachine.Done<TopicState> latest) {
+                        return latest.result().page(after, prefix);
+                    }
+                    wakeAfterRoundTrip();
+                    throw Refusals.failure(answer, Role.CATCHING_UP);
+                })
+                .toCompletableFuture();
+    }
+
+    /** A read also fails while the replica is only busy, and on a quiet topic nothing else would have it repeated. */
+    private void wakeAfterRoundTrip() {
+        if (obstacle().isEmpty() && !isWakeDue.getAndSet(true)) {
+            replica.service().submit(Draft.of(new TopicCommand.FindEnd()), answer -> {
+                isWakeDue.set(false);
+                tellFollowers();
+            });
+        }
+    }
+
+    private static Place startOf(final From from, final TopicState state) {
+        if (from instanceof From.After after) {
+            return after.place();
+        }
+        return from instanceof From.Now ? state.log().end() : state.log().floor();
+    }
+
+    @Override
+    public Subscription follow(final Runnable onChanged) {
+        followers.add(onChanged);
+        return () -> followers.remove(onChanged);
+    }
+
+    @Override
+    public Executor callbacks() {
+        return services.callbacks();
+    }
+
+    @Override
+    public Optional<String> ended() {
+        return replica.latest()
+                .flatMap(Observation::ended)
+                .map(ServiceEnd::explanation)
+                .or(() -> isClosed() ? Optional.of("the topic is closed") : Optional.empty());
+    }
+
+    @Override
+    public boolean isClosed() {
+        return replica.service().isClosed();
+    }
+
+    @Override
+    public void close() {
+        replica.service().close();
+        tellFollowers();
+    }
+
+    @Override
+    public CompletionStage<Done> whenStopped() {
+        return replica.service().whenStopped();
+    }
+}

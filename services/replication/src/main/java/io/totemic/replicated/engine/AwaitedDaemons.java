@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.protocol.NodeSet;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.spi.Keeping;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * Finds out whether a new state waits for a daemon. An application opens it with its next release, so a replica that
+ * waits for one counts as ready. A daemon needs an operator. Part of the actor of the replica.
+ */
+final class AwaitedDaemons<S, C, R> {
+
+    /** Longer than a keeper needs to follow. */
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private final ActorRef<Command<S, C, R>> self;
+    private final TimerScheduler<Command<S, C, R>> timers;
+    private final TotemicNode node;
+    private final boolean isOfApplication;
+    private final boolean needsAllNodes;
+    private NodeSet keepers = NodeSet.EMPTY;
+    private NodeSet voters = NodeSet.EMPTY;
+    private boolean isLooking;
+
+    AwaitedDaemons(
+            final ActorRef<Command<S, C, R>> self,
+            final TimerScheduler<Command<S, C, R>> timers,
+            final TotemicNode node,
+            final String group,
+            final int replicas) {
+        this.self = self;
+        this.timers = timers;
+        this.node = node;
+        isOfApplication = !group.startsWith("totemic.");
+        needsAllNodes = replicas == 0;
+    }
+
+    /** Keeps looking as long as the state waits for any nodes to open it. */
+    void onAwaited(final NodeSet awaited) {
+        if (!awaited.isEmpty() && !isLooking) {
+            timers.startTimerWithFixedDelay(new ReplicaSignal.DaemonsDue<>(), INTERVAL);
+        } else if (awaited.isEmpty() && isLooking) {
+            timers.cancel(new ReplicaSignal.DaemonsDue<>());
+        }
+        isLooking = !awaited.isEmpty();
+    }
+
+    /** A daemon that has left may return with another setting. */
+    void retain(final NodeSet awaited) {
+        keepers = keepers.and(awaited);
+        voters = voters.and(awaited);
+    }
+
+    void look() {
+        node.groups()
+                .thenAccept(groups -> self.tell(new ReplicaSignal.DaemonsFound<>(
+                        Keeping.nodesIn(Keeping.KEEPERS, groups), Keeping.nodesIn(Keeping.VOTERS, groups))));
+    }
+
+    void onFound(final ReplicaSignal.DaemonsFound<S, C, R> found) {
+        keepers = found.keepers();
+        voters = found.voters();
+    }
+
+    /** Why it is of no use to wait for these nodes, and the remedy; empty if they may yet open the state. */
+    Optional<String> obstacleAmong(final NodeSet awaited) {
+        final NodeSet daemons = awaited.and(keepers.plus(voters));
+        if (daemons.isEmpty() || (!needsAllNodes && !daemons.equals(awaited))) {
+            return Optional.empty();
+        }
+        if (isOfApplication) {
+            return Optional.of(Reasons.NEW + "the daemon on " + Reasons.named(daemons)
+                    + " never will, because even a keeper cannot run the state machine of an application."
+                    + " Run the application there, or use a map");
+        }
+        return Optional.of(Reasons.NEW
+                + (daemons.and(voters).isEmpty()
+                        ? "the keeper on " + Reasons.named(daemons)
+                                + " has not; totemic data list says why on that node"
+                        : "the daemon on " + Reasons.named(daemons.and(voters))
+                                + " only votes. Set keep: yes in section totemic of its file, and restart it"));
+    }
+}

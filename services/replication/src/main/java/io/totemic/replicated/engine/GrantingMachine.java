@@ -1,0 +1,14 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.annotation.InternalApi;
+
+/**
+ * Marks a state machine that gives things to replicas without needing their answer, such as locks or jobs. No round
+ * waits for a blocked replica that has such a thing, so its own node checks all the time that it responds.
+ */
+@InternalApi
+public interface GrantingMachine {}

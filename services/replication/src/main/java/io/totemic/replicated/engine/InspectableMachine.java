@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.inspection.Content;
+import io.totemic.memory.Footprint;
+import io.totemic.memory.StateBudget;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.StateMachine;
+import java.util.function.UnaryOperator;
+
+/** A state machine that can show its states to operators, and prepare them for a backup or a new life. */
+@InternalApi
+public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
+
+    /** Called by any thread. */
+    Content contentOf(S state);
+
+    /** What a backup holds of this state, all of whose commands are confirmed. */
+    default S forBackup(final S state) {
+        return state;
+    }
+
+    /** The same for any machine. */
+    static <S, C, R> S forBackup(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable ? inspectable.forBackup(state) : state;
+    }
+
+    /**
+     * A new life begins from this state, whose last commands may never have been confirmed. Returns the state with a
+     * new place for whatever callers know by its place.
+     *
+     * @param places gives the new place for an old one, which is the same if its command was confirmed
+     */
+    default S renumbered(final S state, final UnaryOperator<Place> places) {
+        return state;
+    }
+
+    /** The same for a result that is remembered, because its command may be repeated. */
+    default R renumberedResult(final R result, final UnaryOperator<Place> places) {
+        return result;
+    }
+
+    /** The size of a state. Called after each command. */
+    default Footprint footprintOf(final S state) {
+        return Footprint.of(estimateBytes(state));
+    }
+
+    /** The same for any machine. */
+    static <S, C, R> Footprint footprintOf(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable
+                ? inspectable.footprintOf(state)
+                : Footprint.of(Math.max(0, Math.min(StateBudget.UNLIMITED, machine.estimateBytes(state))));
+    }
+
+    /** The content of a state of any machine. */
+    static <S, C, R> Content contentOf(final StateMachine<S, C, R> machine, final S state) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable
+                ? inspectable.contentOf(state)
+                : new Content.Opaque();
+    }
+}

@@ -1,0 +1,38 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.protocol.Capabilities;
+import io.totemic.replicated.ReplicatedStateMachine;
+import java.util.Optional;
+
+/**
+ * What a replica tells the actor that has spawned it, of each change and before the answers that follow from it.
+ *
+ * @param isLost whether only an operator can make it serve
+ * @param isNew whether it has never begun, and waits for other nodes to open it
+ * @param ended why it will never serve again; empty if it may
+ * @param capabilities those of its ring
+ * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}
+ * @param otherAbsences how often another replica has begun to stand aside
+ * @param replacements how often its state has been replaced by one that may not continue it
+ */
+@InternalApi
+public record Observation<S>(
+        ReplicatedStateMachine.View<S> view,
+        boolean isLost,
+        boolean isNew,
+        Optional<ServiceEnd> ended,
+        Capabilities capabilities,
+        long ownAbsences,
+        long otherAbsences,
+        long replacements) {
+    <T> Observation<T> with(final T state) {
+        final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
+        return new Observation<>(shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements);
+    }
+}

@@ -1,0 +1,250 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.PayloadCodec;
+import io.totemic.UnreadableMessageException;
+import io.totemic.inspection.Content;
+import io.totemic.memory.Footprint;
+import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.StateMachine;
+import java.io.ByteArrayOutputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.pcollections.TreePMap;
+
+/**
+ * Wraps a state machine so that a command that is delivered more than once is executed once. Also contains the codecs
+ * of the wrapped commands and states.
+ */
+final class RepeatableMachine<S, C, R>
+        implements InspectableMachine<
+                RepeatableMachine.Remembered<S, R>, RepeatableMachine.Numbered<C>, RepeatableMachine.Result<R>> {
+
+    /**
+     * A command with the number that its client has given to it.
+     *
+     * @param client the place at which the client registered; {@link Place#NONE} for the registration, which has no
+     *     command
+     * @param number counts the commands of the client, from 1
+     * @param heardBelow the client no longer needs the answers to commands with smaller numbers
+     * @param isRepeated whether the command may have been executed before
+     */
+    record Numbered<C>(Place client, long number, long heardBelow, boolean isRepeated, C command) {}
+
+    /** The state of the wrapped machine, and the answers that were given. */
+    record Remembered<S, R>(S state, Sessions<R> answered) {}
+
+    /**
+     * The result of a command.
+     *
+     * @param client the place at which its client registered
+     * @param isKnown false if the command was repeated and its client has been forgotten: it may have been executed
+     * @param answer null if it is not known, and for a registration
+     */
+    record Result<R>(Place client, boolean isKnown, R answer) {}
+
+    private final StateMachine<S, C, R> machine;
+    private final boolean hasSessions;
+
+    RepeatableMachine(final StateMachine<S, C, R> machine, final boolean hasSessions) {
+        this.hasSessions = hasSessions;
+        this.machine = machine;
+    }
+
+    @Override
+    public Remembered<S, R> initialState() {
+        return new Remembered<>(machine.initialState(), Sessions.none());
+    }
+
+    @Override
+    public Applied<Remembered<S, R>, Result<R>> apply(
+            final Remembered<S, R> state, final Numbered<C> command, final GroupMember sender, final Place place) {
+        final Sessions<R> answered = state.answered();
+        final Place client = command.client();
+        if (hasSessions && client.equals(Place.NONE)) {
+            return new Applied<>(
+                    new Remembered<>(state.state(), answered.begin(place)), new Result<>(place, true, null));
+        }
+        final R known = answered.answerTo(client, command.number());
+        if (known != null) {
+            return new Applied<>(state, new Result<>(client, true, known));
+        }
+        if (command.isRepeated() && !answered.hasClient(client)) {
+            return new Applied<>(state, new Result<>(client, false, null));
+        }
+        final Applied<S, R> applied = machine.apply(state.state(), command.command(), sender, place);
+        return new Applied<>(
+                new Remembered<>(
+                        applied.state(),
+                        hasSessions
+                                ? answered.with(client, command.number(), command.heardBelow(), applied.result())
+                                : answered),
+                new Result<>(client, true, applied.result()));
+    }
+
+    @Override
+    public Remembered<S, R> retain(
+            final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
+        return new Remembered<>(machine.retain(state.state(), stayed, place), state.answered());
+    }
+
+    @Override
+    public Content contentOf(final Remembered<S, R> state) {
+        return InspectableMachine.contentOf(machine, state.state());
+    }
+
+    @Override
+    public Remembered<S, R> forBackup(final Remembered<S, R> state) {
+        return new Remembered<>(InspectableMachine.forBackup(machine, state.state()), state.answered());
+    }
+
+    @Override
+    public Remembered<S, R> renumbered(final Remembered<S, R> state, final UnaryOperator<Place> places) {
+        if (!(machine instanceof InspectableMachine<S, C, R> inspectable)) {
+            return state;
+        }
+        return new Remembered<>(
+                inspectable.renumbered(state.state(), places),
+                state.answered().withEach(result -> inspectable.renumberedResult(result, places)));
+    }
+
+    @Override
+    public Footprint footprintOf(final Remembered<S, R> state) {
+        return InspectableMachine.footprintOf(machine, state.state());
+    }
+
+    static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> commands) {
+        return new PayloadCodec<>() {
+            @Override
+            public byte[] encode(final Numbered<C> numbered) {
+                final byte[] command = numbered.command() == null ? new byte[0] : commands.encode(numbered.command());
+                return ByteBuffer.allocate(4 * Long.BYTES + 1 + command.length)
+                        .putLong(numbered.client().life())
+                        .putLong(numbered.client().index())
+                        .putLong(numbered.number())
+                        .putLong(numbered.heardBelow())
+                        .put((byte) (numbered.isRepeated() ? 1 : 0))
+                        .put(command)
+                        .array();
+            }
+
+            @Override
+            public Numbered<C> decode(final byte[] payload) {
+                try {
+                    final ByteBuffer buffer = ByteBuffer.wrap(payload);
+                    final Place client = new Place(buffer.getLong(), buffer.getLong());
+                    final long number = buffer.getLong();
+                    final long heardBelow = buffer.getLong();
+                    final boolean isRepeated = buffer.get() != 0;
+                    final C command =
+                            client.equals(Place.NONE) ? null : commands.decode(take(buffer, buffer.remaining()));
+                    return new Numbered<>(client, number, heardBelow, isRepeated, command);
+                } catch (final BufferUnderflowException e) {
+                    throw new UnreadableMessageException("a command has " + payload.length + " bytes", e);
+                }
+            }
+        };
+    }
+
+    static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<S> states, final PayloadCodec<R> results) {
+        final StreamingCodec<S> wrapped = StreamingCodec.of(states);
+        return new StreamingCodec<>() {
+            @Override
+            public long estimatedBytes(final Remembered<S, R> remembered) {
+                return wrapped.estimatedBytes(remembered.state());
+            }
+
+            @Override
+            public long heapBytes(final Remembered<S, R> remembered) {
+                return wrapped.heapBytes(remembered.state());
+            }
+
+            @Override
+            public boolean needsArray() {
+                return wrapped.needsArray();
+            }
+
+            @Override
+            public ByteSource write(final Remembered<S, R> remembered) {
+                final ByteSource state = wrapped.write(remembered.state());
+                final byte[] length = ByteBuffer.allocate(Integer.BYTES)
+                        .putInt(state.remainingBytes())
+                        .array();
+                return ByteSource.of(length).followedBy(state).followedBy(ByteSource.of(sessionsOf(remembered)));
+            }
+
+            private byte[] sessionsOf(final Remembered<S, R> remembered) {
+                final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+                final DataOutputStream out = new DataOutputStream(bytes);
+                try {
+
+                    out.writeLong(remembered.answered().commands());
+                    for (final Map.Entry<Place, Sessions.Session<R>> entry :
+                            remembered.answered().sessions().entrySet()) {
+                        out.writeLong(entry.getKey().life());
+                        out.writeLong(entry.getKey().index());
+                        out.writeLong(entry.getValue().heardAt());
+                        final Map<Long, R> answers = entry.getValue().answers().toMap();
+                        out.writeInt(answers.size());
+                        for (final Map.Entry<Long, R> answer : answers.entrySet()) {
+                            out.writeLong(answer.getKey());
+                            put(out, results.encode(answer.getValue()));
+                        }
+                    }
+                } catch (final IOException e) {
+                    throw new UncheckedIOException("not thrown in memory", e);
+                }
+                return bytes.toByteArray();
+            }
+
+            @Override
+            public Remembered<S, R> read(final ByteSource bytes) {
+                final int length = bytes.remainingBytes();
+                try {
+                    final S state = wrapped.read(bytes.section(bytes.takeInt()));
+                    final ByteBuffer buffer = ByteBuffer.wrap(bytes.takeRest());
+                    final long commands = buffer.getLong();
+                    final TreeMap<Place, Sessions.Session<R>> sessions = new TreeMap<>();
+                    while (buffer.hasRemaining()) {
+                        final Place client = new Place(buffer.getLong(), buffer.getLong());
+                        final long heardAt = buffer.getLong();
+                        final TreeMap<Long, R> answers = new TreeMap<>();
+                        for (int left = buffer.getInt(); left > 0; left--) {
+                            answers.put(buffer.getLong(), results.decode(take(buffer, buffer.getInt())));
+                        }
+                        sessions.put(client, new Sessions.Session<>(heardAt, Answers.of(TreePMap.from(answers))));
+                    }
+                    return new Remembered<>(state, new Sessions<>(TreePMap.from(sessions), commands));
+                } catch (final BufferUnderflowException e) {
+                    throw new UnreadableMessageException("a state has " + length + " bytes", e);
+                }
+            }
+        };
+    }
+
+    private static void put(final DataOutputStream out, final byte[] bytes) throws IOException {
+        out.writeInt(bytes.length);
+        out.write(bytes);
+    }
+
+    private static byte[] take(final ByteBuffer buffer, final int length) {
+        if (length < 0 || length > buffer.remaining()) {
+            throw new BufferUnderflowException();
+        }
+        final byte[] bytes = new byte[length];
+        buffer.get(bytes);
+        return bytes;
+    }
+}

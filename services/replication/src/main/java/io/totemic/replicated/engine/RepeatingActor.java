@@ -1,0 +1,178 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.TotemicNode;
+import io.totemic.async.HeldLocks;
+import io.totemic.calls.CallbackBatches;
+import io.totemic.calls.Callbacks;
+import io.totemic.calls.ServiceEnd;
+import io.totemic.calls.WholeSteps;
+import io.totemic.memory.StateBudget;
+import io.totemic.replicated.ExactlyOnce;
+import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine.Command;
+import io.totemic.replicated.ReplicatedStateMachine.Execute;
+import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
+import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
+import io.totemic.replicated.ReplicatedStateMachine.Refused;
+import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.Role;
+import io.totemic.replicated.engine.ReplicaSignal.Attach;
+import io.totemic.replicated.engine.ReplicaSignal.CallDestroy;
+import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
+import io.totemic.replicated.engine.ReplicaSignal.CallGrowing;
+import io.totemic.replicated.engine.ReplicaSignal.CallRead;
+import io.totemic.replicated.engine.ReplicaSignal.Close;
+import io.totemic.replicated.engine.ReplicaSignal.ForClient;
+import io.totemic.spi.NodeServices;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+
+/**
+ * The actor behind {@link ExactlyOnce} and {@link ReplicatedService}. Views pass through it as answers do, so they keep
+ * their order.
+ */
+final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
+    static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the replica has stopped");
+
+    private final ReplicaClient<S, C, R> client;
+    private final Audience<S, C, R> audience;
+    private final List<Attach<S, C, R>> handles = new ArrayList<>();
+    private final ReplicatedType<S, C, R> type;
+    private final StateBudget budget;
+    private final HeldLocks locks;
+    private final CallbackBatches answers;
+    private View<S> view;
+    private Optional<Observation<S>> observed = Optional.empty();
+    /** By how much the pending commands may make the state grow. */
+    private long growthBytes;
+
+    static <S, C, R> Behavior<Command<S, C, R>> create(final TotemicNode node, final ReplicatedType<S, C, R> type) {
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, node, type))));
+    }
+
+    private RepeatingActor(
+            final ActorContext<Command<S, C, R>> context,
+            final TimerScheduler<Command<S, C, R>> timers,
+            final TotemicNode node,
+            final ReplicatedType<S, C, R> type) {
+        super(context);
+        this.type = type;
+        budget = NodeServices.of(node).budget();
+        locks = NodeServices.of(node).resources().heldLocks();
+        audience = new Audience<>(context);
+        answers = CallbackBatches.of(context.getSystem());
+        view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
+        final Props props = DispatcherSelector.sameAsParent();
+        client = new ReplicaClient<>(
+                context, timers, ForClient::new, node, type, props, new Absences(() -> {}), this::onObserved);
+    }
+
+    private void onObserved(final Observation<S> observation) {
+        view = observation.view();
+        audience.publish(view);
+        observation
+                .ended()
+                .filter(ServiceEnd::isDestruction)
+                .ifPresent(reason -> handles.forEach(handle -> handle.close().accept(reason)));
+        observed = Optional.of(observation);
+        handles.forEach(handle -> handle.observer().accept(observation));
+    }
+
+    @Override
+    public Receive<Command<S, C, R>> createReceive() {
+        return newReceiveBuilder()
+                .onAnyMessage(message -> {
+                    answers.beginStep();
+                    try {
+                        return onMessage(message);
+                    } finally {
+                        answers.endStep();
+                    }
+                })
+                .onSignal(PostStop.class, signal -> onEnd())
+                .onSignal(PreRestart.class, signal -> onEnd())
+                .build();
+    }
+
+    private Behavior<Command<S, C, R>> onEnd() {
+        client.end(STOPPED);
+        handles.forEach(handle -> handle.calls().stop(STOPPED));
+        return this;
+    }
+
+    private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
+        if (message instanceof Execute<S, C, R> execute) {
+            if (execute.command() == null) {
+                execute.replyTo().tell(new Refused<>("the command is null"));
+            } else {
+                client.add(Request.of(execute.command(), locks.scope(), execute.replyTo()::tell));
+            }
+        } else if (message instanceof CallExecute<S, C, R> call) {
+            client.add(Request.of(call.command(), locks.scope(), call.client()));
+        } else if (message instanceof ForClient<S, C, R> wrapped) {
+            client.on(wrapped.signal());
+        } else if (message instanceof ReadOrdered<S, C, R> read) {
+            client.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
+        } else if (message instanceof ReadLocal<S, C, R> read) {
+            read.replyTo().tell(view);
+        } else if (message instanceof CallRead<S, C, R> read) {
+            client.read(true, read.client());
+        } else if (message instanceof CallGrowing<S, C, R> call) {
+            executeIfRoom(call);
+        } else if (message instanceof ReplicaSignal.CallDraft<S, C, R> call) {
+            final ActorRef<Command<S, C, R>> self = getContext().getSelf();
+            final long number = call.draft().addTo(client, call.scope(), call.client());
+            call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
+        } else if (message instanceof ReplicaSignal.Abandoned<S, C, R> abandoned) {
+            client.expire(abandoned.call());
+        } else if (message instanceof CallDestroy<S, C, R> call) {
+            client.closing().destroy(call.interest(), call.client());
+        } else if (message instanceof Attach<S, C, R> attach) {
+            handles.add(attach);
+            attach.calls().callBackOn(Callbacks.of(getContext().getSystem()), answers);
+            observed.ifPresent(attach.observer());
+        } else if (message instanceof Close<S, C, R>) {
+            client.closing().begin();
+        } else {
+            audience.on(message);
+        }
+        if (client.closing().isDrained(true)) {
+            client.end(STOPPED);
+            client.closing().handOver();
+        }
+        return client.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void executeIfRoom(final CallGrowing<S, C, R> call) {
+        final long usedBytes =
+                InspectableMachine.footprintOf(type.machine(), view.state()).heapBytes();
+        if (call.bytes() > 0 && usedBytes + growthBytes + call.bytes() > budget.roomFor(type.group())) {
+            call.client().accept(new TryAgain<>(budget.onBudgetFull(type.group())));
+            return;
+        }
+        growthBytes += call.bytes();
+        client.add(new Request.Fixed<>(call.command(), call.bytes(), true, call.scope(), answer -> {
+            growthBytes -= call.bytes();
+            call.client().accept(answer);
+        }));
+    }
+}

@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.async.LockScope;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A command for a {@link ReplicaClient}, and who waits for its answer. Called by the actor of the service. */
+@InternalApi
+public interface Request<S, C, R> {
+    /** The command to send now. */
+    C command(Observation<S> replica);
+
+    /** Called once. */
+    void answer(Answer<R> answer);
+
+    /** The size of the command, if that is known. */
+    default long bytes() {
+        return 0;
+    }
+
+    /** What else the command needs in this state, such as its result, which all replicas remember for a while. */
+    default long addedBytes(final S state) {
+        return 0;
+    }
+
+    /** Whether something else bounds the number and size of such requests, so that none must be refused. */
+    default boolean isAdmitted() {
+        return false;
+    }
+
+    /** The locks under which the application has made this call. Commands of the service itself have none. */
+    default LockScope scope() {
+        return LockScope.NONE;
+    }
+
+    /** Why the command cannot be sent to the members that this replica has now; empty if it can. */
+    default Optional<String> refusalOn(final Observation<S> replica) {
+        return Optional.empty();
+    }
+
+    /** Whether the command is not to be sent yet, and later ones wait for it. */
+    default boolean isHeld() {
+        return false;
+    }
+
+    /** A command that is always the same. */
+    record Fixed<S, C, R>(C command, long bytes, boolean isAdmitted, LockScope scope, Consumer<Answer<R>> client)
+            implements Request<S, C, R> {
+        @Override
+        public C command(final Observation<S> replica) {
+            return command;
+        }
+
+        @Override
+        public void answer(final Answer<R> answer) {
+            client.accept(answer);
+        }
+    }
+
+    /** A command of the service itself. */
+    static <S, C, R> Request<S, C, R> of(final C command, final Consumer<Answer<R>> client) {
+        return of(command, LockScope.NONE, client);
+    }
+
+    static <S, C, R> Request<S, C, R> of(final C command, final LockScope scope, final Consumer<Answer<R>> client) {
+        return new Fixed<>(command, 0, false, scope, client);
+    }
+}

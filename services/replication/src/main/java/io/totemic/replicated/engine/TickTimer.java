@@ -1,0 +1,229 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.calls.SchedulerClock;
+import io.totemic.protocol.RingId;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.ReplicatedStateMachine.Done;
+import io.totemic.replicated.ReplicatedStateMachine.View;
+import io.totemic.replicated.StateMachine;
+import io.totemic.replicated.engine.core.GuardInterval;
+import io.totemic.replicated.engine.core.Pace;
+import io.totemic.replicated.engine.core.Timed;
+import java.time.Duration;
+
+/**
+ * Proposes the ticks of a {@link TimedMachine} when its {@link Pace} allows them. There are no ticks while nothing can
+ * end, or while the replica does not serve.
+ */
+@InternalApi
+public final class TickTimer<S, C, R> {
+    /** The node whose tick was counted proposes the next one. The others wait a little longer. */
+    private static final long FOR_OTHERS_NS = Pace.PERIOD_NS / 4;
+
+    private record Interruption(Pace pace, long atNs) {}
+
+    /** Null if the machine has no use for ticks. */
+    private final TimedMachine<S, C, R> machine;
+
+    private final SchedulerClock clock;
+    private final ReplicaClient<S, C, R> replica;
+    private final GuardInterval guard = new GuardInterval();
+
+    /** Null while there are no ticks. */
+    private Pace pace;
+
+    /** Null unless the pace can be resumed when the replica serves again. */
+    private Interruption interruption;
+
+    private long replacements;
+    private RingId ring;
+    private boolean isFirst;
+
+    /** The last tick that this node has proposed at this pace, unless that has failed; else null. */
+    private Proposal proposal;
+
+    /** When the last wait for a tick ended, which is no part of a round trip. */
+    private long releasedNs;
+
+    TickTimer(final SchedulerClock clock, final ReplicaClient<S, C, R> replica, final StateMachine<S, C, R> machine) {
+        this.machine = machine instanceof TimedMachine<S, C, R> timed ? timed : null;
+        this.clock = clock;
+        this.replica = replica;
+        releasedNs = clock.nowNs();
+    }
+
+    void onObserved(final Observation<S> observation) {
+        if (machine == null) {
+            return;
+        }
+        final View<S> view = observation.view();
+        final Timed time = machine.timeOf(view.state());
+        final boolean isRunning = view.isServing() && time.isTimed();
+        if (pace != null && !(isRunning && view.ring().equals(ring))) {
+            interruption = new Interruption(pace, clock.nowNs());
+            stop();
+        }
+        if (!time.isTimed() || observation.replacements() != replacements) {
+            // The last tick that this node has seen may be one that the others never had.
+            interruption = null;
+        }
+        replacements = observation.replacements();
+        if (isRunning && pace == null) {
+            ring = view.ring();
+            pace = interruption == null
+                    ? new Pace(time, clock.nowNs())
+                    : interruption.pace.resumed(time, interruption.atNs, clock.nowNs());
+            interruption = null;
+            await(0);
+        } else if (isRunning) {
+            final long before = pace.next();
+            pace.onState(time, clock.nowNs());
+            if (pace.next() != before) {
+                if (isHolding()) {
+                    withdraw();
+                }
+                await(0);
+            }
+        }
+    }
+
+    /** The last tick that this node has seen may be one that the others never had, so its successor is withdrawn. */
+    void stop() {
+        pace = null;
+
+        if (proposal != null) {
+            withdraw();
+        }
+    }
+
+    private void withdraw() {
+        final Proposal last = proposal;
+        proposal = null;
+        replica.withdraw(last.command);
+        if (last.isHeld) {
+            onReleased();
+        }
+    }
+
+    private boolean isHolding() {
+        return proposal != null && proposal.isHeld;
+    }
+
+    private void onReleased() {
+        releasedNs = clock.nowNs();
+        replica.sendSoon();
+    }
+
+    private void await(final long atLeastNs) {
+        final long delayNs = pace.untilDueNs(clock.nowNs()) + (isFirst || isHolding() ? 0 : FOR_OTHERS_NS);
+        replica.later(ReplicaClient.Task.TICK, Duration.ofNanos(Math.max(atLeastNs, delayNs)));
+    }
+
+    void onDue() {
+        if (pace != null && !proposeIfDue()) {
+            // A write has delayed the tick.
+            await(0);
+        }
+    }
+
+    /**
+     * The ticks to add to the lifetimes of a write that is sent next. A tick that is due goes before that write. So
+     * does a tick that is due within the {@link GuardInterval}, and the write waits with it.
+     */
+    public int beforeTimedWrite() {
+        if (pace == null) {
+            return 0;
+        }
+        if (!proposeIfDue() && !isHolding() && pace.untilDueNs(clock.nowNs()) <= guard.lengthNs()) {
+            propose(true);
+            await(0);
+        }
+        return pace.spareTicks(clock.nowNs(), isProposed());
+    }
+
+    /** Measures the round trip of a write that is sent next. Returns what is to be run at its answer. */
+    public Runnable measure() {
+        final Pace before = pace;
+        final long sentNs = clock.nowNs();
+        return () -> {
+            // Otherwise the write may have waited for the replica to serve.
+            if (pace != null && pace.equals(before)) {
+                final long nowNs = clock.nowNs();
+                guard.onRoundTrip(Math.min(nowNs - sentNs, nowNs - releasedNs));
+            }
+        };
+    }
+
+    private boolean isProposed() {
+        return proposal != null && proposal.tick == pace.next();
+    }
+
+    /** Returns whether the next tick is on its way. */
+    private boolean proposeIfDue() {
+        if (isProposed() && !isHolding()) {
+            return true;
+        }
+        if (pace.untilDueNs(clock.nowNs()) > 0) {
+            return false;
+        }
+        if (isHolding()) {
+            proposal.isHeld = false;
+            onReleased();
+        } else {
+            propose(false);
+        }
+        return true;
+    }
+
+    private void propose(final boolean isHeld) {
+        final Proposal next = new Proposal(pace.next(), isHeld);
+        proposal = next;
+        next.command = replica.add(next);
+    }
+
+    private final class Proposal implements Request<S, C, R> {
+        private final long tick;
+        private long command;
+        private boolean isHeld;
+
+        private Proposal(final long tick, final boolean isHeld) {
+            this.tick = tick;
+            this.isHeld = isHeld;
+        }
+
+        @Override
+        public boolean isHeld() {
+            return isHeld;
+        }
+
+        @Override
+        public C command(final Observation<S> observation) {
+            return machine.tick(tick);
+        }
+
+        /** A node that refuses writes must still keep the time. */
+        @Override
+        public boolean isAdmitted() {
+            return true;
+        }
+
+        @Override
+        public void answer(final Answer<R> answer) {
+            if (!equals(proposal)) {
+                return;
+            }
+            proposal = null;
+            if (isHeld) {
+                // Its patience is over.
+                onReleased();
+            }
+            isFirst = answer instanceof Done<R> done && machine.hasCounted(done.result());
+            await(pace.next() == tick ? FOR_OTHERS_NS : 0);
+        }
+    }
+}

@@ -1,0 +1,192 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.ByteGroup;
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.SickNode;
+import io.totemic.protocol.Symptom;
+import io.totemic.protocol.group.GapListener;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.replicated.engine.core.Deadlines;
+import io.totemic.replicated.engine.core.ReplicaMessage;
+import io.totemic.replicated.engine.core.Vigil;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.slf4j.Logger;
+import scala.concurrent.ExecutionContext;
+
+/**
+ * Stands between a group and its replica, and acts for the replica when that does not respond; see {@link Vigil}.
+ *
+ * <p>It runs on the ring loop, the only thread that application code cannot block. Other threads call only the methods
+ * that say so.
+ */
+final class Watchdog implements GapListener {
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+
+    /**
+     * The replica that is watched.
+     *
+     * @param events receives the events of its group
+     * @param probe makes it run the argument when it has handled all earlier messages
+     */
+    record Ward(
+            String group,
+            ActorRef<MemberEvent> events,
+            Consumer<Runnable> probe,
+            int windowBytes,
+            StartingReplica.Resources resources,
+            Absences absences) {}
+
+    private final Ward ward;
+    private final Scheduler scheduler;
+    private final Effects<Vigil.Effect> effects = new Effects<>();
+    private final CompletableFuture<ByteGroup> group = new CompletableFuture<>();
+    private final AtomicLong steps = new AtomicLong();
+    private final AtomicLong acknowledgedBytes = new AtomicLong();
+    private volatile boolean isAnswered;
+    private volatile boolean isClosed;
+    private Vigil vigil;
+    private GroupMember self;
+    private long passedBytes;
+
+    Watchdog(final Ward ward, final Scheduler scheduler) {
+        this.ward = ward;
+        this.scheduler = scheduler;
+    }
+
+    /** The replica is a member of this group. Safe from any thread. */
+    void onJoined(final ByteGroup joined) {
+        group.complete(joined);
+        ward.absences.whenOverdue(() -> joined.port().fence(fence -> onOwnerWaiting()));
+    }
+
+    /** Called by the replica for each message that it has handled. */
+    void onStep() {
+        steps.lazySet(steps.get() + 1);
+    }
+
+    /** Called by the replica when it makes room in its window. */
+    void onAcknowledged(final long bytes) {
+        acknowledgedBytes.addAndGet(bytes);
+    }
+
+    /** Called by the replica when it ends. */
+    void close() {
+        isClosed = true;
+    }
+
+    @Override
+    public void onEvents(final List<MemberEvent> events) {
+        long unclaimedBytes = 0;
+        for (final MemberEvent event : events) {
+            if (vigil == null
+                    && event instanceof MemberEvent.ConfigurationChanged ownJoin
+                    && !ownJoin.joined().isEmpty()) {
+                self = ownJoin.joined().firstKey();
+                vigil = new Vigil(self);
+                if (ward.absences.isAlwaysWatched()) {
+                    vigil.beginLooking(effects);
+                }
+            }
+            final long bytes = ByteGroup.windowBytesOf(event);
+            final boolean wasOut = vigil != null && vigil.isOut();
+            if (vigil == null || vigil.onEvent(event, effects)) {
+                passedBytes += bytes;
+                ward.events.tell(event);
+            }
+            unclaimedBytes += wasOut ? bytes : 0;
+        }
+        if (unclaimedBytes > 0) {
+            group.join().consumed(unclaimedBytes);
+        }
+        if (vigil != null && isWindowFull()) {
+            vigil.onWindowFull(effects);
+        }
+        effects.drainTo(this::apply);
+    }
+
+    private long unacknowledgedBytes() {
+        return passedBytes - acknowledgedBytes.get();
+    }
+
+    private boolean isWindowFull() {
+        return ward.windowBytes > 0 && unacknowledgedBytes() >= ward.windowBytes;
+    }
+
+    private void onOwnerWaiting() {
+        if (vigil != null && !isClosed) {
+            vigil.onOwnerWaiting(effects);
+            effects.drainTo(this::apply);
+        }
+    }
+
+    private void onLook() {
+        if (!isClosed) {
+            vigil.onLook(steps.get(), effects);
+            effects.drainTo(this::apply);
+        }
+    }
+
+    private void onTick() {
+        if (!isClosed) {
+            vigil.onTick(isAnswered, steps.get(), isWindowFull(), effects);
+            effects.drainTo(this::apply);
+        }
+        // A replica that has ended has responded, and its status says why it has ended.
+        ward.resources.registration().stalled(!isClosed && vigil.isSick() ? List.of(finding()) : List.of());
+    }
+
+    private SickNode finding() {
+        return new SickNode(self.node(), Symptom.REPLICA_DOES_NOT_REPORT);
+    }
+
+    /** A fence is the way back to the ring loop. It also stops the count while the ring delivers nothing. */
+    @SuppressWarnings("FutureReturnValueIgnored") // the group is never completed with a failure
+    private void after(final int ticks, final Runnable action) {
+        scheduler.scheduleOnce(
+                ward.resources.services().replicaDeadline().multipliedBy(ticks).dividedBy(Deadlines.TICKS_PER_LIMIT),
+                () -> group.thenAccept(joined -> joined.port().fence(fence -> action.run())),
+                ExecutionContext.parasitic$.MODULE$);
+    }
+
+    private void apply(final Vigil.Effect effect) {
+        switch (effect) {
+            case PROBE -> {
+                isAnswered = false;
+                ward.probe.accept(() -> isAnswered = true);
+            }
+            case TICK -> after(1, this::onTick);
+            case NUDGE -> ward.probe.accept(() -> {});
+            case LOOK -> after(Vigil.TICKS_PER_LOOK, this::onLook);
+            case SAY_STALLED -> {
+                REPLICA.warn(
+                        "{}: {}. The other replicas need it, and wait",
+                        ward.group,
+                        finding().sentence());
+                say(new ReplicaMessage.Stalled());
+            }
+            case STAND_ASIDE -> {
+                REPLICA.warn(
+                        "{}: {}. The other replicas continue without it",
+                        ward.group,
+                        finding().sentence());
+                group.join().consumed(unacknowledgedBytes());
+                say(new ReplicaMessage.Aside(ward.absences.begin()));
+            }
+        }
+    }
+
+    private void say(final ReplicaMessage.Notice notice) {
+        group.join().port().multicastOnCredit(List.of(notice.encode()), () -> {});
+    }
+}

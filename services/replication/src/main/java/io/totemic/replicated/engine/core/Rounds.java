@@ -1,0 +1,698 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine.core;
+
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.Invariants;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.RingId;
+import io.totemic.protocol.group.GroupConfiguration;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Position;
+import java.util.List;
+
+/**
+ * The rounds in which replicas agree on a state; see {@link Replica}. {@link RoundInput} has the table of the phases,
+ * {@link Agreement} decides, and {@link History} applies the entries that follow.
+ */
+final class Rounds {
+
+    private final GroupMember self;
+    private final ReplicaSettings settings;
+    private final CurrentRing ring;
+    private final Outbox outbox;
+    private final Departures departures;
+    private final CatchUp catchUp;
+    private final Attendance attendance;
+    private final Durability durability;
+    private final Custody custody;
+    private final Following following;
+    private final History history;
+    private final HeldBack held = new HeldBack();
+
+    private Phase phase = Phase.IDLE;
+    private List<GroupMember> groupMembers = List.of();
+
+    /** Those of the group that do not stand aside. */
+    private List<GroupMember> members = List.of();
+
+    /** Null until a round is opened. */
+    private Agreement agreement;
+
+    // Of the last decision.
+    private Position decidedAt;
+    private NodeSet nodesInForce = NodeSet.EMPTY;
+
+    private RingId ringWithGap;
+
+    private int mostNodes;
+    private long storedLife;
+    private long changes;
+    private long opened;
+    private long progress;
+
+    Rounds(
+            final GroupMember self,
+            final ReplicaSettings settings,
+            final Replica.Past past,
+            final CurrentRing ring,
+            final Outbox outbox,
+            final Departures departures,
+            final CatchUp catchUp,
+            final Attendance attendance) {
+        this.self = self;
+        this.settings = settings;
+        this.ring = ring;
+        this.outbox = outbox;
+        this.departures = departures;
+        this.catchUp = catchUp;
+        this.attendance = attendance;
+        following = new Following(settings);
+        storedLife = past.life();
+        final Recovered recovered = past.recovered();
+        final Version version = recovered != null && recovered.version().isKnown()
+                ? recovered.version()
+                : Version.forgotten(storedLife, past.ringSeq());
+        history = new History(self, version, ring, catchUp);
+        custody = new Custody(version.isKnown() ? recovered.set() : ReplicaSet.of(past.cluster()));
+        durability = new Durability(self.node(), recovered);
+    }
+
+    Version version() {
+        return history.version();
+    }
+
+    Following following() {
+        return following;
+    }
+
+    boolean isDurable() {
+        return durability.isDurable();
+    }
+
+    Phase phase() {
+        return phase;
+    }
+
+    private void enter(final RoundInput input, final Phase next) {
+        Invariants.check(input.leads(phase, next), "input %s cannot lead a replica from %s to %s", input, phase, next);
+        phase = next;
+        RareBranch.REPLICA_OUTRUN_BY_COMMANDS.reachIf(next == Phase.OUTRUN);
+    }
+
+    /** Null between rounds. */
+    Agreement agreement() {
+        return agreement;
+    }
+
+    /** Whether all have reported, and commands are refused until more replicas come. */
+    boolean isShort() {
+        return phase.isUndecided() || (phase.hasChosen() && agreement.hasTooFewCopies());
+    }
+
+    ReplicaSet replicaSet() {
+        return custody.set();
+    }
+
+    /** Whether no state is lost or endangered if this replica leaves now. */
+    boolean isDispensable() {
+        final boolean hasNothing = !version().isKnown()
+                || durability.isOnDisks()
+                || (phase == Phase.IDLE && settings.policy().mayBeLost());
+        final boolean haveOthersAll = isServed() && !catchUp.isTransferring() && !ring.isTransitional();
+        return hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
+    }
+
+    boolean isBesideOlderBuild() {
+        return durability.isDurable() && ring.configuration() != null && !ring.has(Capability.DURABLE_STATE);
+    }
+
+    boolean isAwaitingIdentity() {
+        return agreement != null && hasDataOfStrangeCluster(agreement.roster());
+    }
+
+    private boolean hasDataOfStrangeCluster(final AgreedRoster roster) {
+        return custody.isStrangeTo(roster)
+                && version().isKnown()
+                && !settings.policy().mayBeLost();
+    }
+
+    boolean askToBegin() {
+        if (!isShort() || !canWitness() || agreement.missingDisks() > 0) {
+            return false;
+        }
+        outbox.add(new ReplicaMessage.Begin(agreement.round()));
+        return true;
+    }
+
+    /** Whether all nodes of the ring run a build that decides by witnesses. */
+    private boolean canWitness() {
+        return ring.has(Capability.WITNESSES);
+    }
+
+    boolean isServed() {
+        return phase == Phase.IN_FORCE;
+    }
+
+    /** A leased read relies on its node having received every write that was answered. */
+    Confirmation confirmation() {
+        return isServed() && ring.has(Capability.STOP_AT_GAPS) && isOrdered() && !agreement.hasLeasedReads()
+                ? Confirmation.of(durability.isDurable(), custody.set(), nodesInForce)
+                : Confirmation.BY_ALL;
+    }
+
+    private int mostReplicas() {
+        if (custody.set().hasNodes()) {
+            return custody.set().nodes().size();
+        }
+        return settings.policy().isCountedByVotes() ? mostNodes : ring.replicas();
+    }
+
+    private boolean isOrdered() {
+        return ring.has(Capability.ORDERED_REQUESTS);
+    }
+
+    /** Puts the requests of this replica back into the outbox that were delivered, and that nobody will apply. */
+    void takeBackHeld() {
+        if (phase.isAgreeing() && isOrdered()) {
+            outbox.putBack(held.drainKeeping(self));
+        }
+    }
+
+    void onConfiguration(final MemberEvent.ConfigurationChanged changed, final Effects<ReplicaEffect> out) {
+        final GroupConfiguration next = changed.configuration();
+        if (next.isRegular()) {
+            if (ring.id() != null && !ring.id().equals(next.ringId())) {
+                // Members in another part may have got further on the ring that has ended.
+                giveUpHeld(out);
+                durability.onNextRing();
+            }
+            custody.onConfiguration(next);
+        } else if (isServed() && !ring.isTransitional()) {
+            catchUp.onRingEnded(version(), out);
+        }
+        ring.onConfiguration(next);
+        if (next.isRegular() || !changed.joined().isEmpty() || !changed.left().isEmpty()) {
+            groupMembers = changed.members();
+            onMembersChanged(out);
+        }
+    }
+
+    /** The group has other members, or one of them stands aside or is back. */
+    void onMembersChanged(final Effects<ReplicaEffect> out) {
+        startOver(attendance.present(groupMembers), out);
+    }
+
+    /** From here on the others hold rounds that this replica does not see. */
+    void onAside(final Effects<ReplicaEffect> out) {
+        custody.onOutdated();
+        durability.onAside();
+        history.onAside();
+        if (settings.policy().mayBeLost() && !durability.isDurable()) {
+            // The others may begin a new life on this ring, and versions would not show that this state is older.
+            history.forget(out);
+        }
+    }
+
+    /** The membership has changed: nothing is applied until all members have reported which state they have. */
+    private void startOver(final List<GroupMember> newMembers, final Effects<ReplicaEffect> out) {
+        if (phase == Phase.DISOWNED) {
+            return;
+        }
+        members = newMembers;
+        departures.retain(newMembers);
+        if (phase.isInForceSomewhere()) {
+            // Members that had the state have already applied the commands that are held here.
+            giveUpHeld(out);
+        } else {
+            // No member has applied these commands, and members that have just joined have not received them: their
+            // senders send them again.
+            outbox.putBack(held.drainKeeping(self));
+        }
+        enter(RoundInput.MEMBERS, ring.isQuorate() && !attendance.isAside(self) ? Phase.OPENING : Phase.IDLE);
+        forgetRound(out);
+        outbox.forgetRounds();
+        changes++;
+        // The other events of this change are already waiting: one round serves for all of them.
+        out.add(new ReplicaEffect.AwaitMoreChanges(changes));
+    }
+
+    private void forgetRound(final Effects<ReplicaEffect> out) {
+        durability.onRoundOver(out);
+        agreement = null;
+        catchUp.endTransfer(out);
+    }
+
+    private void giveUpHeld(final Effects<ReplicaEffect> out) {
+        held.drainKeeping(self).forEach(entry -> out.add(entry.refused(ReplicaEffect.Refusal.UNKNOWN)));
+    }
+
+    void onChangeOver(final long number) {
+        // The last replica that leaves is told that there are no members.
+        if (number == changes && ring.isQuorate() && !ring.isTransitional() && isFirst()) {
+            open();
+        }
+    }
+
+    void onRoster(final RingId ringId, final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (custody.onRoster(ringId, roster) && ringId.equals(ring.id()) && hasRosters()) {
+            out.add(new ReplicaEffect.AwaitMoreChanges(++changes));
+        }
+    }
+
+    private boolean hasRosters() {
+        return ring.has(Capability.CLUSTER_IDENTITY);
+    }
+
+    private void open() {
+        custody.rosterOf(ring.configuration()).ifPresent(roster -> {
+            opened++;
+            outbox.add(new ReplicaMessage.Open(ring.id().seq(), opened, roster));
+        });
+    }
+
+    /** Nothing more of this ring is applied, so that all states from it are prefixes of one sequence. */
+    void onGap(final RingId ringId, final Effects<ReplicaEffect> out) {
+        if (ring.has(Capability.STOP_AT_GAPS)) {
+            ringWithGap = ringId;
+            giveUpHeld(out);
+        }
+    }
+
+    void onMessage(
+            final GroupMember sender,
+            final ReplicaMessage message,
+            final Position position,
+            final Effects<ReplicaEffect> out) {
+        if (position.ringId().equals(ringWithGap)) {
+            if (sender.equals(self) && message instanceof ReplicaMessage.Requests own) {
+                RareBranch.REPLICA_STOPS_AT_GAP.reach();
+                own.entries().forEach(entry -> out.add(entry.refused(ReplicaEffect.Refusal.UNKNOWN)));
+            }
+        } else if (message instanceof ReplicaMessage.Requests batch) {
+            batch.entries().forEach(entry -> onEntry(sender, entry, out));
+            confirmInMemory();
+        } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
+            durability.onStored(sender.node(), stored.index());
+            confirm(out);
+        } else if (message instanceof ReplicaMessage.CaughtUp caughtUp && isCurrent(caughtUp.round())) {
+            nodesInForce = nodesInForce.plus(sender.node());
+        } else if (message instanceof ReplicaMessage.Open open) {
+            onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
+        } else if (message instanceof ReplicaMessage.Tell tell) {
+            onTell(sender, tell, position, out);
+        } else if (message instanceof ReplicaMessage.Chunk chunk) {
+            progress++;
+            catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
+        } else if (message instanceof ReplicaMessage.Begin begin) {
+            onBegin(begin, position, out);
+        } else if (message instanceof ReplicaMessage.Outrun outrun && isCurrent(outrun.round())) {
+            catchUp.onOutrun(outrun.roomBytes());
+        }
+    }
+
+    boolean isCurrent(final Round round) {
+        return agreement != null && agreement.round().equals(round);
+    }
+
+    private void onEntry(final GroupMember sender, final Entry entry, final Effects<ReplicaEffect> out) {
+        catchUp.onRequest(entry);
+        if (phase == Phase.IN_FORCE) {
+            history.apply(sender, entry, out);
+        } else if (takesPart() && !(phase.isUndecided() && isOrdered())) {
+            hold(sender, entry);
+        } else if (sender.equals(self)) {
+            out.add(entry.refused(takesPart() ? ReplicaEffect.Refusal.FORGOTTEN : whyIdle()));
+        }
+    }
+
+    boolean takesPart() {
+        return phase != Phase.IDLE && phase != Phase.DISOWNED;
+    }
+
+    /** Why requests are refused while this replica takes no part. */
+    ReplicaEffect.Refusal whyIdle() {
+        return ring.isQuorate() ? ReplicaEffect.Refusal.ASIDE : ring.notQuorate();
+    }
+
+    private void hold(final GroupMember sender, final Entry entry) {
+        held.add(sender, entry);
+        if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.BEHIND) {
+            enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
+            open();
+        }
+    }
+
+    long heldBackHeapBytes() {
+        return held.heapBytes();
+    }
+
+    List<GroupMember> members() {
+        return members;
+    }
+
+    /** Writers of an older build would not slow down for this, and outrun each new transfer too. */
+    void onShortOfMemory() {
+        if (phase == Phase.BEHIND && ring.has(Capability.PACED_TRANSFERS)) {
+            enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
+            outbox.add(new ReplicaMessage.Outrun(agreement.round(), held.bytes()));
+            open();
+        }
+    }
+
+    private void onOpen(final Round round, final AgreedRoster told, final Effects<ReplicaEffect> out) {
+        // The roster of an earlier ring may even be that of another cluster.
+        if (!takesPart() || (hasRosters() && round.ringSeq() != ring.id().seq())) {
+            return;
+        }
+        if (phase.isInForceSomewhere()) {
+            giveUpHeld(out);
+        }
+        enter(RoundInput.OPEN, Phase.REPORTING);
+        forgetRound(out);
+        final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
+        agreement = new Agreement(
+                round, members, ring.replicas(), roster, ring.configuration().capabilities());
+        if (isFirst()
+                && !round.opener().equals(self)
+                && !custody.rosterOf(ring.configuration()).orElse(roster).equals(roster)) {
+            // A member that was the first until a moment ago may have replaced a round with a later roster.
+            RareBranch.ROUND_REOPENED_FOR_ROSTER.reach();
+            open();
+        }
+        if (isBesideOlderBuild() || !fitsInto(roster, out)) {
+            // Without this report, no member continues.
+            return;
+        }
+        if (ring.mayBeOutnumbered()) {
+            // A new life takes its number from the ring. Without this report, no member continues on this one.
+            RareBranch.ROUND_AWAITS_YOUNGER_RING.reach();
+            out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.YOUNGER_RING));
+        } else if (settings.hasLeasedReads() || following.awaitsLeases()) {
+            out.add(new ReplicaEffect.AwaitEarlierLeases(round));
+        } else {
+            tell(round);
+        }
+    }
+
+    /** Reports the state, unless that round is over. */
+    void tell(final Round round) {
+        if (!isCurrent(round)) {
+            return;
+        }
+        final boolean isWitnessed = version().isKnown() && custody.isWitnessed();
+        outbox.add(new ReplicaMessage.Tell(
+                round,
+                version(),
+                isWitnessed,
+                settings.newLife(),
+                following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), ring),
+                custody.counting(agreement.roster(), settings.replicas()),
+                ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
+                settings.hasLeasedReads() || settings.isKeeper(),
+                settings.isKeeper(),
+                ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE));
+    }
+
+    /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
+    private boolean fitsInto(final AgreedRoster roster, final Effects<ReplicaEffect> out) {
+        if (hasDataOfStrangeCluster(roster)) {
+            if (roster.isSettled()) {
+                disown(RoundInput.OPEN, Misfit.FOREIGN, out);
+            }
+            return false;
+        }
+        if (custody.isStrangeTo(roster) && roster.isSettled()) {
+            history.forget(out);
+            storedLife = 0;
+            custody.forget();
+        }
+        final Version version = version();
+        if (version.isKnown() && RingId.isYounger(version.epoch(), ring.id().seq())) {
+            // The next start of the node continues above that.
+            out.add(new ReplicaEffect.StoreLife(version.life(), version.epoch()));
+            disown(RoundInput.OPEN, Misfit.AHEAD, out);
+            return false;
+        }
+        return true;
+    }
+
+    private void disown(final RoundInput input, final Misfit misfit, final Effects<ReplicaEffect> out) {
+        enter(input, Phase.DISOWNED);
+        out.add(new ReplicaEffect.Disown(misfit, agreement.roster().cluster()));
+    }
+
+    /** What a replica in memory applies in a regular configuration has reached enough others. */
+    private void confirmInMemory() {
+        if (isServed() && !durability.isDurable() && !ring.isTransitional()) {
+            history.confirm(version().index());
+        }
+    }
+
+    private void confirm(final Effects<ReplicaEffect> out) {
+        durability.confirm(out);
+        if (isServed() && durability.confirmedIndex() > 0) {
+            history.confirm(durability.confirmedIndex());
+        }
+        confirmInMemory();
+        // In memory, all members have the messages of a round that is decided in a regular configuration.
+        final boolean isKnownToEnough = durability.isDurable() ? durability.isReady() : !ring.isTransitional();
+        if (isServed() && isKnownToEnough && custody.completeChange()) {
+            out.add(new StateEffect.Relabel(custody.set()));
+        }
+    }
+
+    private void onTell(
+            final GroupMember sender,
+            final ReplicaMessage.Tell tell,
+            final Position position,
+            final Effects<ReplicaEffect> out) {
+        if (phase != Phase.REPORTING || !isCurrent(tell.round())) {
+            // Sent before the membership changed.
+            return;
+        }
+        agreement.onTold(sender, tell);
+        if (agreement.isComplete()) {
+            following.onReports(agreement);
+            decide(RoundInput.LAST_REPORT, position, out);
+        }
+    }
+
+    private void onBegin(final ReplicaMessage.Begin begin, final Position position, final Effects<ReplicaEffect> out) {
+        if (phase.isUndecided() && canWitness() && isCurrent(begin.round())) {
+            agreement.onAskedToBegin();
+            decide(RoundInput.BEGIN, position, out);
+        } else if (phase.hasChosen() && isCurrent(begin.round())) {
+            // The operator accepts that too few members have a copy.
+            agreement.onAskedToBegin();
+        }
+    }
+
+    private void decide(final RoundInput input, final Position position, final Effects<ReplicaEffect> out) {
+        progress++;
+        agreement.passOver(attendance.slowSources());
+        RareBranch.ROUND_REFUSES_HELD_COMMAND.reachIf(held.bytes() > 0 && !agreement.isEnough());
+        if (isOrdered()) {
+            // Earlier requests of their senders may have been lost with the last round.
+            outbox.putBack(held.drainKeeping(self));
+        }
+        if (!agreement.isEnough()) {
+            enter(input, agreement.isEnoughOnNextRing() ? Phase.LACKING_RING : Phase.NOT_ENOUGH);
+            RareBranch.ROUND_WAITS_FOR_NEXT_RING.reachIf(phase == Phase.LACKING_RING);
+            outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
+            return;
+        }
+        if (agreement.hasUnrelatedState(self)) {
+            disown(input, Misfit.UNRELATED, out);
+            return;
+        }
+        DecisionCheck.run(agreement, self, history, catchUp.tail());
+        if (agreement.isDisregarded(self)) {
+            RareBranch.FILE_LOSES_ITS_SAY.reach();
+            out.add(new StateEffect.KeepFile());
+        }
+        decidedAt = position;
+        nodesInForce = agreement.nodesWithState();
+
+        if (agreement.hasTooFewCopies()) {
+            RareBranch.ROUND_HAS_TOO_FEW_COPIES.reach();
+            outbox.refuseWaiting(ReplicaEffect.Refusal.FORGOTTEN, out);
+        }
+        if (agreement.isNewLife() || agreement.isRestore()) {
+            out.add(new ReplicaEffect.BeginLife(agreement.shortage()));
+        }
+        if (agreement.isFromNothing()) {
+            beginFromNothing(input, out);
+        } else {
+            continueFromChosen(input, out);
+        }
+    }
+
+    private void beginFromNothing(final RoundInput input, final Effects<ReplicaEffect> out) {
+        if (version().isKnown()) {
+            history.forget(out);
+        }
+        history.continueFrom(Version.UNKNOWN);
+        goOn(input, out);
+    }
+
+    private void continueFromChosen(final RoundInput input, final Effects<ReplicaEffect> out) {
+        history.continueFrom(agreement.versionOf(self, version()));
+        final boolean hasChosenState = version().equals(agreement.chosen());
+        if (!agreement.isHeldByAll()) {
+            catchUp.begin(agreement, !hasChosenState, out);
+        }
+        if (!agreement.isHeldByAll() && !agreement.isHeldByMajority()) {
+            enter(input, hasChosenState ? Phase.SHARING : Phase.RECEIVING);
+        } else if (hasChosenState) {
+            goOn(input, out);
+        } else {
+            enter(input, Phase.BEHIND);
+            // The state of this replica is outdated from here on.
+            custody.onOutdated();
+        }
+    }
+
+    private void onTransferred(final boolean isTail, final ByteSource content, final Effects<ReplicaEffect> out) {
+        if (phase == Phase.IN_FORCE) {
+            // The chunks were for other members.
+            return;
+        }
+        if (phase == Phase.SHARING) {
+            goOn(RoundInput.STATE_COMPLETE, out);
+        } else if (!isTail) {
+            catchUp.install(content, agreement.chosen(), out);
+            onCaughtUp(out);
+        } else if (!catchUp.replay(content, agreement.chosen(), out) && !askForSnapshot()) {
+            throw new IllegalStateException("the entries from " + agreement.source() + " do not follow " + version());
+        }
+    }
+
+    void onCaughtUp(final Effects<ReplicaEffect> out) {
+        if (ring.has(Capability.STOP_AT_GAPS)) {
+            outbox.add(new ReplicaMessage.CaughtUp(agreement.round()));
+        }
+        history.continueFrom(agreement.chosen());
+        goOn(RoundInput.STATE_COMPLETE, out);
+    }
+
+    /** Opens a round that sends a snapshot; false if the others already rely on the memory of this replica. */
+    boolean askForSnapshot() {
+        if (phase == Phase.RECEIVING && agreement.durableReplicas() == 0) {
+            return false;
+        }
+        enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
+        custody.onOutdated();
+        catchUp.onReplayFailed();
+        open();
+        return true;
+    }
+
+    /** The chosen state is in force, and this replica continues from it. */
+    private void goOn(final RoundInput input, final Effects<ReplicaEffect> out) {
+        enter(input, Phase.IN_FORCE);
+        RareBranch.ROUND_IN_FORCE_AS_RING_ENDS.reachIf(ring.isTransitional());
+        custody.onInForce(agreement, ring.configuration());
+        mostNodes = Math.max(mostNodes, (int)
+                members.stream().map(GroupMember::node).distinct().count());
+        history.applyRound(agreement, decidedAt, out);
+        out.add(new StateEffect.Relabel(custody.set()));
+        durability.onInForce(version(), agreement.durableReplicas(), custody.set());
+        if (!durability.isDurable() && settings.policy().storesLife()) {
+            out.add(new ReplicaEffect.StoreLife(version().life(), version().epoch()));
+        }
+        held.drain((sender, entry) -> history.apply(sender, entry, out));
+        confirm(out);
+        if (departures.isDeparting()) {
+            // Members that have just joined have not received the announcement.
+            outbox.add(new ReplicaMessage.Depart());
+        }
+    }
+
+    void onStored(final Version stored, final Effects<ReplicaEffect> out) {
+        if (durability.onStoredHere(stored)) {
+            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
+        }
+        confirm(out);
+    }
+
+    void onLifeStored(final long life) {
+        storedLife = life;
+    }
+
+    // What this replica waits for; see Deadlines.
+
+    /** Changes when a round is decided, a chunk is delivered, or more is confirmed. */
+    long progress() {
+        return 31 * progress + durability.confirmedIndex();
+    }
+
+    boolean isFirst() {
+        return members.indexOf(self) == 0;
+    }
+
+    boolean lacksOnlyARing() {
+        return phase == Phase.LACKING_RING && !ring.isTransitional();
+    }
+
+    boolean isAwaitingDisks() {
+        return durability.isUnconfirmed(version()) && !ring.isTransitional();
+    }
+
+    boolean isAwaitingMembers() {
+        return (phase.isAgreeing() || catchUp.isTransferring()) && !ring.isTransitional();
+    }
+
+    /** Those that owe a report or a chunk, or the member that has to open the round. */
+    List<GroupMember> awaitedMembers() {
+        if (!phase.isAgreeing()) {
+            return List.of(agreement.source());
+        }
+        return phase == Phase.OPENING ? members.stream().limit(1).toList() : agreement.silent();
+    }
+
+    List<GroupMember> otherMembers() {
+        return members.stream().filter(member -> !member.equals(self)).toList();
+    }
+
+    /** Whether the other members are likely to be enough. If they are not, they had better wait than refuse calls. */
+    boolean canSpare(final List<GroupMember> awaited) {
+        final int rest = members.size() - awaited.size();
+        if (awaited.contains(self)) {
+            return false;
+        }
+        return settings.policy().mayBeLost() || (version().isKnown() && 2 * rest > mostReplicas());
+    }
+
+    /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
+    void passTransferOn() {
+        if (catchUp.isTransferring() && agreement.source().equals(self) && agreement.hasOtherSource()) {
+            RareBranch.ROUND_PASSES_TRANSFER_ON.reach();
+            open();
+        }
+    }
+
+    Standing standing() {
+        if (attendance.isAside(self) && ring.isQuorate() && !ring.isTransitional()) {
+            return Standing.CATCHING_UP;
+        }
+        if (ring.isTransitional() || phase == Phase.IDLE) {
+            return phase == Phase.IDLE ? Standing.SUSPENDED : Standing.BETWEEN_RINGS;
+        }
+        if (isShort()) {
+            return Standing.FORGOTTEN;
+        }
+        final boolean isLifeStored =
+                storedLife == version().life() || !settings.policy().storesLife();
+        return isServed() && isLifeStored && durability.isReady() && !catchUp.isDecoding()
+                ? Standing.SERVING
+                : Standing.CATCHING_UP;
+    }
+}
