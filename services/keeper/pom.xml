@@ -18,8 +18,10 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
+    <!-- Not used here. A project that names only this artifact may rely on getting them. -->
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-locks</artifactId></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-messaging</artifactId><scope>runtime</scope></dependency>
   </dependencies>
 </project>

@@ -7,6 +7,7 @@ package io.totemic.map;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.ReplicationSettings;
@@ -208,7 +209,8 @@ public final class MapSettings<K, V> {
         return options.contains(Option.LEASED_READS) ? Usage.LEASED_READS : Usage.CALLS;
     }
 
-    MapEngine.Choices<K, V> on(final TotemicNode node) {
+    @InternalApi
+    public MapEngine.Choices<K, V> on(final TotemicNode node) {
         final PayloadCodec<K> ofKeys = keys.apply(node);
         final boolean hasSpellings =
                 ofKeys instanceof SerializedPayloads<K> && !options.contains(Option.PRIMITIVE_KEYS);

@@ -21,7 +21,7 @@ public interface QueueEngine {
     }
 
     /** What {@link QueueSettings} say. */
-    record Choices(PayloadCodec<?> codec, long limitBytes, Duration timeout, Optional<InstantSource> clock) {}
+    record Choices<T>(PayloadCodec<T> codec, long limitBytes, Duration timeout, Optional<InstantSource> clock) {}
 
-    QueueStore open(TotemicNode node, String group, Choices choices);
+    QueueStore open(TotemicNode node, String name, Choices<?> choices);
 }

@@ -7,6 +7,7 @@ package io.totemic.queue;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -23,10 +24,10 @@ public final class QueueSettings<T> {
     private static final long LIMIT_MOST_BYTES = 1024L * 1024 * 1024;
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    final Function<TotemicNode, PayloadCodec<T>> codec;
-    final long limitBytes;
-    final Duration timeout;
-    final Optional<InstantSource> clock;
+    private final Function<TotemicNode, PayloadCodec<T>> codec;
+    private final long limitBytes;
+    private final Duration timeout;
+    private final Optional<InstantSource> clock;
 
     private QueueSettings(
             final Function<TotemicNode, PayloadCodec<T>> codec,
@@ -76,5 +77,10 @@ public final class QueueSettings<T> {
     /** A copy with another wall clock than that of the node. It must neither block nor throw. */
     public QueueSettings<T> withClock(final InstantSource source) {
         return new QueueSettings<>(codec, limitBytes, timeout, Optional.of(source));
+    }
+
+    @InternalApi
+    public QueueEngine.Choices<T> on(final TotemicNode node) {
+        return new QueueEngine.Choices<>(codec.apply(node), limitBytes, timeout, clock);
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.queue;
 
-import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 
 /** Opens a {@link WorkQueue} with settings of your own, on a real or a simulated node. */
@@ -19,10 +18,9 @@ public final class ReplicatedQueue {
      * @throws IllegalStateException if the queue is open on this node already
      */
     public static <T> WorkQueue<T> open(final TotemicNode node, final String name, final QueueSettings<T> settings) {
-        final PayloadCodec<T> codec = settings.codec.apply(node);
-        final var choices = new QueueEngine.Choices(codec, settings.limitBytes, settings.timeout, settings.clock);
-        final QueueStore queue = QueueEngine.get().open(node, QueueStore.KIND.checkedGroupOf(name), choices);
+        final QueueEngine.Choices<T> choices = settings.on(node);
+        final QueueStore queue = QueueEngine.get().open(node, name, choices);
         final TotemicNode.Services services = node.services();
-        return new TypedQueue<>(name, queue, codec, services.callbacks(), services.handlers());
+        return new TypedQueue<>(name, queue, choices.codec(), services.callbacks(), services.handlers());
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.topic;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.core.NewLife;
@@ -122,7 +123,8 @@ public final class TopicSettings<T> {
         return new TopicSettings<>(values, Optional.of(next), timeout, replication);
     }
 
-    TopicEngine.Choices<T> on(final TotemicNode node) {
+    @InternalApi
+    public TopicEngine.Choices<T> on(final TotemicNode node) {
         return new TopicEngine.Choices<>(values.apply(node), retention, timeout, replication);
     }
 }

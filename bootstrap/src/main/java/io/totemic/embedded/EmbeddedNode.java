@@ -9,14 +9,17 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.client.Coordinator;
+import io.totemic.client.Handles;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.MapSettings;
+import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.QueueSettings;
+import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
@@ -24,10 +27,12 @@ import io.totemic.roles.Roles;
 import io.totemic.spi.NodeServices;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
+import io.totemic.topic.TopicStore;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * A running node with an actor system of its own.
@@ -42,19 +47,12 @@ import java.util.Map;
  * any thread.
  */
 public final class EmbeddedNode implements Coordinator, AutoCloseable {
-    private record OpenMap(List<Class<?>> types, ReplicatedMap<?, ?> map) {}
-
-    private record OpenQueue(Class<?> type, WorkQueue<?> queue) {}
-
-    private record OpenTopic(Class<?> type, ReplicatedTopic<?> topic) {}
 
     private final Totemic totemic;
 
     private final ExitHook exitHook;
     private final Locks locks;
-    private final Map<String, OpenMap> maps = new HashMap<>();
-    private final Map<String, OpenQueue> queues = new HashMap<>();
-    private final Map<String, OpenTopic> topics = new HashMap<>();
+    private final Handles handles = new Handles();
     private final Map<String, LeaderElection> elections = new HashMap<>();
 
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
@@ -106,21 +104,11 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      *
      * @throws IllegalArgumentException if it is open with other types
      */
-    @SuppressWarnings("unchecked") // the types are compared
     @Override
-    public synchronized <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
-        maps.values().removeIf(open -> open.map.isClosed());
-        final List<Class<?>> types = List.of(keys, values);
-        final OpenMap open = maps.computeIfAbsent(
-                name,
-                same -> new OpenMap(
-                        types,
-                        ReplicatedMap.open(
-                                totemic, name, MapSettings.of(keys, values).durable())));
-        if (!open.types.equals(types)) {
-            throw new IllegalArgumentException("map " + name + " is open with " + open.types + ", not " + types);
-        }
-        return (ReplicatedMap<K, V>) open.map;
+    public <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
+        final Supplier<ReplicatedMap<K, V>> opener = () ->
+                ReplicatedMap.open(totemic, name, MapSettings.of(keys, values).durable());
+        return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
     }
 
     /**
@@ -129,16 +117,10 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      *
      * @throws IllegalArgumentException if it is open with another type
      */
-    @SuppressWarnings("unchecked") // the types are compared
     @Override
-    public synchronized <T> WorkQueue<T> queue(final String name, final Class<T> type) {
-        queues.values().removeIf(open -> open.queue.isClosed());
-        final OpenQueue open = queues.computeIfAbsent(
-                name, same -> new OpenQueue(type, ReplicatedQueue.open(totemic, name, QueueSettings.of(type))));
-        if (!open.type.equals(type)) {
-            throw new IllegalArgumentException("queue " + name + " is open with " + open.type + ", not " + type);
-        }
-        return (WorkQueue<T>) open.queue;
+    public <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+        final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, name, QueueSettings.of(type));
+        return handles.open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, opener);
     }
 
     /**
@@ -147,20 +129,11 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      *
      * @throws IllegalArgumentException if it is open with another type
      */
-    @SuppressWarnings("unchecked") // the types are compared
     @Override
-    public synchronized <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
-        topics.values().removeIf(open -> open.topic.isClosed());
-        final OpenTopic open = topics.computeIfAbsent(
-                name,
-                same -> new OpenTopic(
-                        values,
-                        ReplicatedTopic.open(
-                                totemic, name, TopicSettings.of(values).durable())));
-        if (!open.type.equals(values)) {
-            throw new IllegalArgumentException("topic " + name + " is open with " + open.type + ", not " + values);
-        }
-        return (ReplicatedTopic<T>) open.topic;
+    public <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
+        final Supplier<ReplicatedTopic<T>> opener = () ->
+                ReplicatedTopic.open(totemic, name, TopicSettings.of(values).durable());
+        return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
     }
 
     /** The election of this name, in which this node is a candidate from the first call on. */

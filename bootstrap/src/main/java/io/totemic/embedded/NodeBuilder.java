@@ -52,8 +52,12 @@ public final class NodeBuilder {
     private static final Set<String> OFF = Set.of("no", "off", "false", "0");
 
     /** One key of each {@code reference.conf} that a shaded jar may have dropped. */
-    private static final List<String> REFERENCE_KEYS =
-            List.of("pekko.actor.provider", "pekko.actor.typed", "pekko.serialization.jackson", "totemic.replicas");
+    private static final List<String> REFERENCE_KEYS = List.of(
+            "pekko.actor.provider",
+            "pekko.actor.typed",
+            "pekko.serialization.jackson",
+            "totemic.replicas",
+            "totemic-types.map");
 
     private final Map<String, Object> values = new TreeMap<>();
     private final SortedMap<Integer, String> peers = new TreeMap<>();

@@ -93,14 +93,22 @@ final class Attachment {
     }
 
     void open() {
-        if (!isClosed) {
-            heartbeat = new Exchange(
-                    loop,
-                    server,
-                    List.of(new Call.OpenSession()),
-                    OPENED_WITHIN.multipliedBy(backoff()),
-                    this::onOpening);
+        open(Call.VERSION);
+    }
+
+    private void open(final Integer version) {
+        if (isClosed) {
+            return;
         }
+        final List<Call> calls = List.of(new Call.OpenSession(version));
+        heartbeat = new Exchange(loop, server, calls, OPENED_WITHIN.multipliedBy(backoff()), response -> {
+            if (version != null && is(response, Failure.MALFORMED)) {
+                // A node of version 1 does not know the field.
+                open(null);
+            } else {
+                onOpening(response);
+            }
+        });
     }
 
     private int backoff() {
@@ -139,7 +147,7 @@ final class Attachment {
             return;
         }
         lacksQuorum |= answerOf(response) instanceof Answer.NotDone notDone && notDone.reason() == Reason.NOT_QUORATE;
-        denials = is(response, Failure.DENIED) ? denials + 1 : 0;
+        denials = is(response, Failure.DENIED) || is(response, Failure.MALFORMED) ? denials + 1 : 0;
         skipServer(explain(response));
         if (denials >= servers.size()) {
             firstSession.completeExceptionally(new IllegalStateException(obstacles()));

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
@@ -167,28 +168,34 @@ final class ClientTopic implements TopicStore {
         final Lane.Draft draft = (session, ms) ->
                 new Call.ReadEvents(name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
         final long bytes = lane.equals(pages) ? READ_BYTES : query.prefix.length();
-        final var unused = calls.call(
-                        lane, Lane.Kind.REPEATABLE, bytes, terms, draft, answer -> ((Answer.Events) answer).toPage())
-                .whenComplete((read, failure) -> {
+        final var unused = lane.add(Lane.Kind.REPEATABLE, bytes, terms, draft)
+                .thenAccept(result -> {
                     shared.remove(query, page);
-                    if (failure == null) {
-                        isFailing.set(false);
-                        page.complete(read);
+                    if (result.answer() instanceof Answer.NotDone refusal) {
+                        page.completeExceptionally(onReadFailed(refusal));
                     } else {
-                        page.completeExceptionally(onReadFailed(failure.getCause()));
+                        calls.onExists();
+                        isFailing.set(false);
+                        page.complete(((Answer.Events) result.answer()).toPage());
                     }
+                })
+                .exceptionally(failure -> {
+                    page.completeExceptionally(onReadFailed(new Answer.NotDone(Reason.NOT_READY, failure.toString())));
+                    return null;
                 });
     }
 
     /** Only the end of the topic ends its subscriptions. A token that is refused, for example, may be replaced. */
-    private Throwable onReadFailed(final Throwable cause) {
-        if (isClosed()
-                || (cause instanceof NotDoneException notDone
-                        && notDone.explanation().equals(calls.state.absence()))) {
-            return cause;
+    private Throwable onReadFailed(final Answer.NotDone refusal) {
+        // A node of version 1 has no codes, and refuses a read for good only if the topic has ended.
+        final boolean isGone = refusal.code() == null
+                ? refusal.reason() == Reason.REFUSED
+                : refusal.code().equals(Refusal.NO_SUCH_STATE.name());
+        if (isClosed() || isGone) {
+            return new NotDoneException(refusal.reason(), refusal.explanation());
         }
         if (!isFailing.getAndSet(true)) {
-            Loop.LOG.warn("The subscribers of {} are waiting: {}", calls.state, cause.getMessage());
+            Loop.LOG.warn("The subscribers of {} are waiting: {}", calls.state, refusal.explanation());
         }
         if (!isRetryDue.getAndSet(true)) {
             calls.loop.after(RETRY_AFTER, () -> {
@@ -196,7 +203,7 @@ final class ClientTopic implements TopicStore {
                 tellFollowers();
             });
         }
-        return new NotDoneException(Reason.NOT_READY, cause.toString());
+        return new NotDoneException(Reason.NOT_READY, refusal.explanation());
     }
 
     private void tellFollowers() {

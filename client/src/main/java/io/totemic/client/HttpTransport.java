@@ -92,7 +92,7 @@ final class HttpTransport extends RealTimeTransport {
                 .<Deque<HttpConnection>>map(url -> new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX))
                 .toList();
         // Jackson takes long to start, which must not count against the first server.
-        WireJson.encodeCalls(List.of(new Call.OpenSession()));
+        WireJson.encodeCalls(List.of(new Call.OpenSession(Call.VERSION)));
     }
 
     @Override
@@ -188,6 +188,9 @@ final class HttpTransport extends RealTimeTransport {
                 "HTTP " + status + detail.map(text -> ": " + text).orElse("");
         if (status == HttpURLConnection.HTTP_NOT_FOUND) {
             return new Failed(Failure.DENIED, "HTTP 404: this is no node of Totemic, or its build knows no clients");
+        }
+        if (status == HttpURLConnection.HTTP_BAD_REQUEST) {
+            return new Failed(Failure.MALFORMED, explanation);
         }
         // A proxy may answer with 5xx after it has passed the request on.
         if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {

@@ -140,20 +140,33 @@ final class Lane {
         if (batch.isEmpty()) {
             return;
         }
-        isBusy = true;
         final long sentNs = loop.nowNs();
         final List<Call> calls = new ArrayList<>(batch.size());
         long longestMs = 0;
-        for (final Pending call : batch) {
+        for (final Pending call : List.copyOf(batch)) {
             final long timeoutMs = Math.max(
                     1,
                     Math.min(
                             Limits.CALL_TIMEOUT_MAX.toMillis(),
                             TimeUnit.NANOSECONDS.toMillis(call.terms.deadlineNs() - sentNs)));
+            final Call drafted = call.draft.toCall(session, timeoutMs);
+            if (drafted.sinceVersion() > session.version) {
+                // The node would refuse the whole batch.
+                batch.remove(call);
+                refuse(
+                        call,
+                        new Answer.NotDone(Reason.REFUSED, "the node is too old for this call: upgrade all nodes"));
+                continue;
+            }
             longestMs = Math.max(longestMs, timeoutMs);
             call.isInFlight = true;
-            calls.add(call.draft.toCall(session, timeoutMs));
+            calls.add(drafted);
         }
+        if (batch.isEmpty()) {
+            loop.run(this::send);
+            return;
+        }
+        isBusy = true;
         session.send(calls, Attachment.GRACE.plusMillis(longestMs), response -> onResponse(batch, response, sentNs));
     }
 
@@ -240,7 +253,7 @@ final class Lane {
         if (response instanceof Failed failed) {
             return switch (failed.failure()) {
                 case UNREACHABLE, BUSY -> new Answer.NotDone(Reason.NOT_READY, failed.explanation());
-                case DENIED -> new Answer.NotDone(Reason.REFUSED, failed.explanation());
+                case DENIED, MALFORMED -> new Answer.NotDone(Reason.REFUSED, failed.explanation());
                 case UNKNOWN -> unanswered(call, failed.explanation());
             };
         }

@@ -10,6 +10,7 @@ import io.totemic.client.wire.Transport.Response;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -27,6 +28,7 @@ final class Session {
     /** What calls to queues and topics name as their session; null if the node would refuse that field. */
     final String idForWrites;
 
+    final int version;
     final int server;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Loop loop;
@@ -39,7 +41,8 @@ final class Session {
         this.loop = loop;
         this.server = server;
         id = opened.session();
-        idForWrites = opened.guardsWrites() ? id : null;
+        version = Objects.requireNonNullElse(opened.version(), 1);
+        idForWrites = version >= 2 ? id : null;
     }
 
     void send(final List<Call> calls, final Duration timeout, final Consumer<Response> onResponse) {

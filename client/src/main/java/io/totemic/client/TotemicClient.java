@@ -10,21 +10,25 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.async.Grant;
 import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
+import io.totemic.map.MapStore;
 import io.totemic.map.SharedMap;
 import io.totemic.map.TypedMap;
 import io.totemic.payload.PlainPayloads;
+import io.totemic.queue.QueueStore;
 import io.totemic.queue.TypedQueue;
 import io.totemic.queue.WorkQueue;
+import io.totemic.replicated.StateKind;
 import io.totemic.topic.Topic;
+import io.totemic.topic.TopicStore;
 import io.totemic.topic.TypedTopic;
 import java.time.Duration;
 import java.util.List;
@@ -34,10 +38,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * The locks, elections, maps, queues and topics of a cluster, for a program that is not one of its nodes.
@@ -56,8 +61,6 @@ public final class TotemicClient implements Coordinator {
     static final String CLOSED = "the client is closed";
 
     private static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
-
-    private record OpenState(List<?> types, StateCalls calls, Object typed) {}
 
     /** Passes on what happens to the session. */
     private final class Parts implements Attachment.Listener {
@@ -88,7 +91,7 @@ public final class TotemicClient implements Coordinator {
     private final ClientWatches watches;
     private final Duration timeout;
     private final boolean createsStates;
-    private final Map<String, OpenState> states = new ConcurrentSkipListMap<>();
+    private final Handles handles = new Handles();
 
     /** The open states, and the closed ones that still have calls or handlers. */
     private final List<StateCalls> undrained = new CopyOnWriteArrayList<>();
@@ -192,19 +195,20 @@ public final class TotemicClient implements Coordinator {
 
     /** A map with generic types, such as {@code new PayloadType<List<Order>>() {}}. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadType<K> keys, final PayloadType<V> values) {
-        return open(
-                StateName.Kind.MAP.named(name),
+        return map(
+                name,
                 List.of(keys.type(), values.type()),
-                calls -> new TypedMap<>(
-                        new ClientMap<>(calls, PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values))));
+                calls -> new ClientMap<>(calls, PlainPayloads.codecOf(keys), PlainPayloads.codecOf(values)));
     }
 
     /** A map with codecs of your own, which all its users must share. */
     public <K, V> SharedMap<K, V> map(final String name, final PayloadCodec<K> keys, final PayloadCodec<V> values) {
-        return open(
-                StateName.Kind.MAP.named(name),
-                List.of(keys, values),
-                calls -> new TypedMap<>(new ClientMap<>(calls, keys, values)));
+        return map(name, List.of(keys, values), calls -> new ClientMap<>(calls, keys, values));
+    }
+
+    private <K, V> SharedMap<K, V> map(
+            final String name, final List<?> types, final Function<StateCalls, MapStore<K, V>> store) {
+        return open(MapStore.KIND, name, types, SharedMap::isClosed, calls -> new TypedMap<>(store.apply(calls)));
     }
 
     @Override
@@ -214,18 +218,18 @@ public final class TotemicClient implements Coordinator {
 
     /** A topic with a generic type. */
     public <T> Topic<T> topic(final String name, final PayloadType<T> values) {
-        return open(
-                StateName.Kind.TOPIC.named(name),
-                List.of(values.type()),
-                calls -> new TypedTopic<>(name, new ClientTopic(calls), PlainPayloads.codecOf(values)));
+        return topic(name, values.type(), () -> PlainPayloads.codecOf(values));
     }
 
     /** A topic with a codec of your own, which all its users must share. */
     public <T> Topic<T> topic(final String name, final PayloadCodec<T> values) {
-        return open(
-                StateName.Kind.TOPIC.named(name),
-                List.of(values),
-                calls -> new TypedTopic<>(name, new ClientTopic(calls), values));
+        return topic(name, values, () -> values);
+    }
+
+    private <T> Topic<T> topic(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
+        final Function<StateCalls, Topic<T>> typed =
+                calls -> new TypedTopic<>(name, new ClientTopic(calls), codec.get());
+        return open(TopicStore.KIND, name, List.of(type), Topic::isClosed, typed);
     }
 
     @Override
@@ -235,42 +239,36 @@ public final class TotemicClient implements Coordinator {
 
     /** A queue with a generic type. */
     public <T> WorkQueue<T> queue(final String name, final PayloadType<T> type) {
-        return open(
-                StateName.Kind.QUEUE.named(name),
-                List.of(type.type()),
-                calls -> queueOf(calls, PlainPayloads.codecOf(type)));
+        return queue(name, type.type(), () -> PlainPayloads.codecOf(type));
     }
 
     /** A queue with a codec of your own, which all its users must share. */
     public <T> WorkQueue<T> queue(final String name, final PayloadCodec<T> codec) {
-        return open(StateName.Kind.QUEUE.named(name), List.of(codec), calls -> queueOf(calls, codec));
+        return queue(name, codec, () -> codec);
     }
 
-    private <T> WorkQueue<T> queueOf(final StateCalls calls, final PayloadCodec<T> codec) {
-        return new TypedQueue<>(
-                calls.state.name(),
-                new ClientQueue(calls, consumers),
-                codec,
-                loop.transport.callbacks(),
-                loop.transport.handlers());
+    private <T> WorkQueue<T> queue(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
+        final Transport threads = loop.transport;
+        final Function<StateCalls, WorkQueue<T>> typed = calls -> new TypedQueue<>(
+                name, new ClientQueue(calls, consumers), codec.get(), threads.callbacks(), threads.handlers());
+        return open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, typed);
     }
 
-    @SuppressWarnings("unchecked") // the types are compared
-    private synchronized <S> S open(final StateName state, final List<?> types, final Function<StateCalls, S> typed) {
-        state.kind().check(state.name());
+    private synchronized <S> S open(
+            final StateKind kind,
+            final String name,
+            final List<?> types,
+            final Predicate<S> isOver,
+            final Function<StateCalls, S> typed) {
         checkOpen();
-        states.values().removeIf(open -> open.calls.isClosed());
-        final OpenState open = states.computeIfAbsent(state.group(), same -> {
-            final StateCalls calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates);
-            final OpenState opened = new OpenState(types, calls, typed.apply(calls));
+        return handles.open(kind, name, types, isOver, () -> {
+            final var calls =
+                    new StateCalls(loop, attachment, watches, new StateName(kind, name), timeout, createsStates);
+            final S opened = typed.apply(calls);
             undrained.add(calls);
             final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
             return opened;
         });
-        if (!open.types.equals(types)) {
-            throw new IllegalArgumentException(state + " is open with " + open.types + ", not " + types);
-        }
-        return (S) open.typed;
     }
 
     @Override
@@ -281,7 +279,7 @@ public final class TotemicClient implements Coordinator {
 
     @Override
     public synchronized Election election(final String name, final LeaderElection.Listener listener) {
-        Limits.checkElection(name);
+        Candidate.ELECTIONS.checkedGroupOf(name);
         checkOpen();
         elections.values().removeIf(Election::isClosed);
         if (elections.containsKey(name)) {
@@ -318,7 +316,7 @@ public final class TotemicClient implements Coordinator {
         if (!isClosed) {
             isClosed = true;
             elections.values().forEach(Election::close);
-            states.values().forEach(open -> open.calls.close());
+            undrained.forEach(StateCalls::close);
             loop.run(() -> {
                 locks.close();
                 loop.after(CLOSED_WITHIN, this::onClosed);

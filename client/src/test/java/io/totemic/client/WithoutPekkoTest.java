@@ -70,7 +70,7 @@ final class WithoutPekkoTest {
 
         private Answer answer(final Call call) {
             if (call instanceof Call.OpenSession) {
-                return new Answer.SessionOpened("s", 1, 10_000, true);
+                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION);
             }
             if (call instanceof Call.Heartbeat) {
                 return new Answer.Status(1, true, false, List.of(), List.of());
@@ -110,7 +110,7 @@ final class WithoutPekkoTest {
 
     @Test
     void shouldNeedNoPekko() {
-        for (final String absent : List.of("org.apache.pekko.Done", "scala.Option", "org.agrona.LangUtil")) {
+        for (final String absent : List.of("org.apache.pekko.Done", "scala.Option", "io.totemic.node.NodeStarter")) {
             assertThatThrownBy(() -> Class.forName(absent)).isInstanceOf(ClassNotFoundException.class);
         }
     }

@@ -7,12 +7,12 @@ package io.totemic.management;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.journal.ClientBudget;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
-import io.totemic.map.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -72,7 +72,7 @@ final class ClientRoutes implements AutoCloseable {
 
     /** As the OpenAPI document has them. */
     static List<String> paths() {
-        return Stream.concat(WireJson.CALLS.stream(), Stream.of(BATCH))
+        return Stream.concat(Gateway.CALLS.names.stream(), Stream.of(BATCH))
                 .map(PREFIX::concat)
                 .toList();
     }
@@ -128,7 +128,7 @@ final class ClientRoutes implements AutoCloseable {
 
     private Optional<HttpResponse> refusalOf(
             final HttpRequest request, final String name, final ClientBudget.Account account) {
-        if (!name.equals(BATCH) && !WireJson.CALLS.contains(name)) {
+        if (!name.equals(BATCH) && !Gateway.CALLS.names.contains(name)) {
             return error(StatusCodes.NOT_FOUND, "there is no such call; available are " + String.join(", ", paths()));
         }
         if (!request.method().equals(HttpMethods.POST)) {
@@ -155,7 +155,7 @@ final class ClientRoutes implements AutoCloseable {
         final boolean isBatch = name.equals(BATCH);
         final List<Call> calls;
         try {
-            calls = isBatch ? WireJson.decodeCalls(body) : List.of(WireJson.decodeCall(name, body));
+            calls = isBatch ? Gateway.CALLS.decodeCalls(body) : List.of(Gateway.CALLS.decodeCall(name, body));
         } catch (final IOException invalid) {
             return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
         }
@@ -187,8 +187,8 @@ final class ClientRoutes implements AutoCloseable {
         budget.onRefused("the answer to a client");
         return answer instanceof Answer.Written written
                 ? new Answer.Written(written.version(), false, null)
-                : new Answer.NotDone(
-                        Reason.NOT_READY, "the budget for clients has no room for the answer (totemic.clients.budget)");
+                : Refusal.NODE_BUSY.because(
+                        "the budget for clients has no room for the answer (totemic.clients.budget)");
     }
 
     private static StatusCode statusOf(final Answer answer) {

@@ -5,7 +5,6 @@
 package io.totemic.management;
 
 import io.totemic.log.NodeLoggers;
-import io.totemic.management.status.StateKind;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.queue.QueueStore;
@@ -46,7 +45,6 @@ final class JobChanges {
     static CompletionStage<HttpResponse> make(
             final OpenStates open, final Change change, final String name, final String id, final String sender) {
         final Optional<ProxyQueue> queue = Stream.of(QueueStore.KIND.groupOf(name), name)
-                .filter(group -> StateKind.of(group) == StateKind.QUEUE)
                 .flatMap(group -> open.find(group, ProxyQueue.class).stream())
                 .findFirst();
         if (queue.isEmpty()) {

@@ -8,7 +8,6 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.totemic.management.metrics.MetricSources;
 import io.totemic.management.metrics.MetricsText;
 import io.totemic.management.metrics.NodeMetrics;
-import io.totemic.management.status.StateCounts;
 import io.totemic.spi.NodeResources;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +66,7 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
         return resources.registry().inspect().stream()
                 .collect(Collectors.toMap(
                         replica -> replica.status().group(),
-                        replica -> StateCounts.of(replica, resources.openStates())));
+                        replica -> resources.contentOf(replica).counts()));
     }
 
     private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {

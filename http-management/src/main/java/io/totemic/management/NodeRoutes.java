@@ -7,6 +7,8 @@ package io.totemic.management;
 import io.totemic.management.live.EventStreams;
 import io.totemic.management.live.Pulse;
 import io.totemic.management.live.RateHistory;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -102,13 +104,12 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/replicas", state.replicas());
         add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
-        add("/cluster/entries", budget.inTurn(state.entries()));
         add("/cluster/roles", budget.inTurn(state.roles()));
-        add("/cluster/jobs", budget.inTurn(state.jobs()));
-        add("/cluster/dead-jobs", budget.inTurn(state.deadJobs()));
+        for (final StateType type : StateTypes.ALL) {
+            type.lists().forEach(list -> add("/cluster/" + list, budget.inTurn(state.rows(type.kind(), list))));
+        }
         add("/cluster/retry-job", state.change(JobChanges.Change.RETRY));
         add("/cluster/cancel-job", state.change(JobChanges.Change.CANCEL));
-        add("/cluster/topic-events", budget.inTurn(state.events()));
         add("/cluster/backup", budget.download(state.backup()));
         add("/cluster/recovery", state.recovery());
         add("/metrics", shared.of(metrics.routes()));

@@ -6,20 +6,26 @@ package io.totemic.management;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.Replicas;
-import io.totemic.inspection.Content;
+import io.totemic.lock.Candidate;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.engine.LockQueues;
+import io.totemic.lock.engine.LockType;
 import io.totemic.management.Paging.PageView;
-import io.totemic.management.status.StateCounts;
-import io.totemic.management.status.StateKind;
 import io.totemic.memory.StateUse;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.protocol.NodeId;
+import io.totemic.replicated.StateKind;
+import io.totemic.roles.RolesType;
+import io.totemic.spi.Content;
 import io.totemic.spi.NodeResources;
-import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry.Inspection;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +37,9 @@ final class StateLists {
 
     /** Sorts before all that can follow in the name of a group. */
     private static final String SEPARATOR = "\0";
+
+    private static final Predicate<StateKind> LEADERS = Set.of(Candidate.ELECTIONS, LockType.SINGLETONS)::contains;
+    private static final Predicate<StateKind> LOCKS = Set.of(LockEngine.TABLES, LockType.SINGLES)::contains;
 
     record ReplicaView(
             String group,
@@ -45,7 +54,11 @@ final class StateLists {
             Long limitBytes,
             long refusals,
             boolean hasOnlyKeepers,
-            Map<String, Long> counts) {}
+            Map<String, Long> counts,
+            String noun,
+            boolean holdsData,
+            boolean dropsOldest,
+            List<String> troubles) {}
 
     record LockView(
             String table,
@@ -67,36 +80,13 @@ final class StateLists {
             Long sinceMs,
             String reason) {}
 
-    record EntryView(
-            String key,
-            String value,
-            int valueBytes,
-            String revision,
-            Long ttlSeconds,
-            Long owner,
-            boolean isCurrent) {}
-
     record RoleView(String name, String workload, List<Long> active, List<Long> standby, boolean isCurrent) {
         private String position() {
             return name + SEPARATOR + workload;
         }
     }
 
-    record JobView(
-            String id,
-            String state,
-            String value,
-            int valueBytes,
-            int attempts,
-            long dueMs,
-            String error,
-            String schedule,
-            Long holder,
-            boolean isCurrent) {}
-
-    record TopicEventView(String place, String key, String value, int valueBytes, boolean isCurrent) {}
-
-    private record TableLock(Inspection table, Content.QueuedLock lock) {
+    private record TableLock(Inspection table, LockQueues.QueuedLock lock) {
         String position() {
             return groupOf(table) + SEPARATOR + lock.key();
         }
@@ -116,35 +106,25 @@ final class StateLists {
 
     private final List<Inspection> all;
     private final boolean isKeeper;
-    private final OpenStates open;
+    private final NodeResources resources;
     private final Map<String, StateUse> uses;
 
     StateLists(final Replicas replicas) {
-        all = NodeResources.of(replicas).registry().inspect();
-        open = NodeResources.of(replicas).openStates();
-        isKeeper = NodeResources.of(replicas).registry().keeping().isKeeper();
-        uses = NodeResources.of(replicas).budget().states().stream()
+        resources = NodeResources.of(replicas);
+        all = resources.registry().inspect();
+
+        isKeeper = resources.registry().keeping().isKeeper();
+        uses = resources.budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
 
     PageView<ReplicaView> replicas(final Paging paging) {
-        return paging.page(from -> from(from, StateKind.values()), StateLists::groupOf, this::replicaView);
+        return paging.page(from -> from(from, kind -> true), StateLists::groupOf, this::replicaView);
     }
 
     /** The replicas that {@link #leaders} does not list. */
     PageView<ReplicaView> withoutLeaders(final Paging paging) {
-        return paging.page(
-                from -> from(
-                        from,
-                        StateKind.MAP,
-                        StateKind.QUEUE,
-                        StateKind.TOPIC,
-                        StateKind.ROLES,
-                        StateKind.LOCKS,
-                        StateKind.LOCK,
-                        StateKind.MACHINE),
-                StateLists::groupOf,
-                this::replicaView);
+        return paging.page(from -> from(from, LEADERS.negate()), StateLists::groupOf, this::replicaView);
     }
 
     /** The group of this name; else those of the states that their users call so. */
@@ -163,39 +143,20 @@ final class StateLists {
     }
 
     PageView<LeaderView> leaders(final Paging paging) {
-        return paging.page(
-                from -> from(from, StateKind.ELECTION, StateKind.SINGLETON),
-                StateLists::groupOf,
-                StateLists::leaderView);
+        return paging.page(from -> from(from, LEADERS), StateLists::groupOf, StateLists::leaderView);
     }
 
-    /** Empty if no such map is open. Calls the codecs of the application. */
-    Optional<PageView<EntryView>> entries(final String name, final Paging paging) {
-        return find(StateKind.MAP, name)
-                .flatMap(map -> map.content() instanceof Content.Entries entries
-                        ? Optional.of(
-                                paging.page(entries.from(), Content.MapEntry::position, entry -> entryView(map, entry)))
-                        : Optional.empty());
-    }
-
-    /** The same for the jobs of a queue. */
-    Optional<PageView<JobView>> jobs(final String name, final boolean isOnlyDead, final Paging paging) {
-        return find(StateKind.QUEUE, name)
-                .flatMap(queue -> queue.content() instanceof Content.Jobs jobs
-                        ? Optional.of(paging.page(
-                                isOnlyDead ? jobs.deadFrom() : jobs.from(),
-                                Content.QueuedJob::id,
-                                job -> jobView(queue, job)))
-                        : Optional.empty());
-    }
-
-    /** The same for the events of a topic, oldest first. */
-    Optional<PageView<TopicEventView>> events(final String name, final Paging paging) {
-        return find(StateKind.TOPIC, name)
-                .flatMap(topic -> topic.content() instanceof Content.Events events
-                        ? Optional.of(paging.page(
-                                events.from(), Content.RetainedEvent::position, event -> eventView(topic, event)))
-                        : Optional.empty());
+    /** A page of a list of the state with this name or group; empty if none is open. Calls the application's codecs. */
+    Optional<PageView<?>> rows(final StateKind kind, final String list, final String name, final Paging paging) {
+        final Inspection replica = find(kind.groupOf(name)).or(() -> find(name)).orElse(null);
+        if (replica == null
+                || !(replica.content() instanceof Content.Lists content)
+                || !content.lists().containsKey(list)) {
+            return Optional.empty();
+        }
+        final var display = new Content.Display(this::textOf, isServing(replica));
+        return Optional.of(paging.page(content.lists().get(list), Content.Row::position, row -> row.view()
+                .apply(display)));
     }
 
     PageView<RoleView> roles(final Paging paging) {
@@ -204,13 +165,16 @@ final class StateLists {
 
     private Stream<RoleView> rolesFrom(final String position) {
         final String[] start = position.split(SEPARATOR, 2);
-        return from(StateKind.ROLES.groupOf(start[0]), StateKind.ROLES)
+        return from(RolesType.KIND.groupOf(start[0]), RolesType.KIND::equals)
                 .flatMap(table ->
                         rolesOf(table, start.length > 1 && nameOf(table).equals(start[0]) ? start[1] : ""));
     }
 
     private Stream<RoleView> rolesOf(final Inspection table, final String from) {
-        return StateCounts.ownersOf(table, open).orElseGet(TreeMap::new).tailMap(from).entrySet().stream()
+        if (!(resources.contentOf(table) instanceof RolesType.Workloads workloads)) {
+            return Stream.empty();
+        }
+        return workloads.owners().tailMap(from).entrySet().stream()
                 .map(work -> new RoleView(
                         nameOf(table),
                         work.getKey(),
@@ -219,56 +183,36 @@ final class StateLists {
                         isServing(table)));
     }
 
-    private Optional<Inspection> find(final StateKind kind, final String nameOrGroup) {
-        return find(kind.groupOf(nameOrGroup)).or(() -> find(nameOrGroup));
-    }
-
     Optional<Inspection> find(final String group) {
         return all.stream().filter(replica -> groupOf(replica).equals(group)).findFirst();
     }
 
-    private Stream<Inspection> from(final String group, final StateKind... kinds) {
-        return all.stream()
-                .filter(replica ->
-                        groupOf(replica).compareTo(group) >= 0 && List.of(kinds).contains(kindOf(replica)));
+    private Stream<Inspection> from(final String group, final Predicate<StateKind> kinds) {
+        return all.stream().filter(replica -> groupOf(replica).compareTo(group) >= 0 && kinds.test(kindOf(replica)));
     }
 
     private Stream<TableLock> locksFrom(final String position) {
         final String[] start = position.split(SEPARATOR, 2);
-        return from(start[0], StateKind.LOCKS, StateKind.LOCK).flatMap(table -> locksOf(
+        return from(start[0], LOCKS).flatMap(table -> locksOf(
                         table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
                 .map(lock -> new TableLock(table, lock)));
     }
 
-    private static Stream<Content.QueuedLock> locksOf(final Inspection table, final String from) {
-        return table.content() instanceof Content.LockQueues queues
-                ? queues.from().apply(from)
-                : Stream.empty();
+    private static Stream<LockQueues.QueuedLock> locksOf(final Inspection table, final String from) {
+        return table.content() instanceof LockQueues queues ? queues.from().apply(from) : Stream.empty();
     }
 
     private ReplicaView replicaView(final Inspection replica) {
         final Optional<StateUse> use = Optional.ofNullable(uses.get(groupOf(replica)));
-        Integer size = null;
-        Long bytes = null;
-        if (replica.content() instanceof Content.Entries entries) {
-            size = entries.size();
-            bytes = entries.bytes();
-        } else if (replica.content() instanceof Content.LockQueues queues) {
-            size = StateCounts.ownersOf(replica, open).map(Map::size).orElse(queues.size());
-        } else if (replica.content() instanceof Content.Jobs jobs) {
-            size = jobs.waiting() + jobs.ready() + jobs.claimed() + jobs.dead();
-            bytes = jobs.bytes();
-        } else if (replica.content() instanceof Content.Events events) {
-            size = events.size();
-            bytes = events.bytes();
-        }
+        final Optional<StateType> type = StateTypes.of(groupOf(replica));
+        final Content content = resources.contentOf(replica);
         return new ReplicaView(
                 groupOf(replica),
                 kindOf(replica).label(),
                 nameOf(replica),
                 replica.isDurable().orElse(null),
-                size,
-                bytes,
+                content.size(),
+                content.bytes(),
                 isServing(replica),
                 replica.status().reason(),
                 use.map(known -> known.footprint().bytes()).orElse(null),
@@ -277,51 +221,25 @@ final class StateLists {
                         .orElse(null),
                 use.map(StateUse::refusals).orElse(0L),
                 replica.hasOnlyKeepers(),
-                StateCounts.of(replica, open));
+                content.counts(),
+                kindOf(replica).noun(),
+                type.map(StateType::holdsData).orElse(true),
+                use.isPresent() && use.get().footprint().whenFull().dropsOldest(),
+                type.map(StateType::troubles).orElse(List.of()));
     }
 
     private static LeaderView leaderView(final Inspection election) {
-        final Optional<Content.QueuedLock> held =
+        final Optional<LockQueues.QueuedLock> held =
                 locksOf(election, "").filter(lock -> !lock.holders().isEmpty()).findFirst();
         return new LeaderView(
                 nameOf(election),
                 kindOf(election).label(),
                 held.map(lock -> lock.holders().get(0).unsigned()).orElse(null),
                 held.map(lock -> idsOf(lock.waiters())).orElse(List.of()),
-                held.map(Content.QueuedLock::token).orElse(null),
+                held.map(LockQueues.QueuedLock::token).orElse(null),
                 isServing(election),
-                held.flatMap(Content.QueuedLock::sinceMs).orElse(null),
+                held.flatMap(LockQueues.QueuedLock::sinceMs).orElse(null),
                 election.status().reason());
-    }
-
-    private EntryView entryView(final Inspection map, final Content.MapEntry entry) {
-        return new EntryView(
-                textOf(entry.key()),
-                textOf(entry.value()),
-                entry.valueBytes(),
-                entry.revision(),
-                entry.ttlSeconds().orElse(null),
-                entry.owner().map(NodeId::unsigned).orElse(null),
-                isServing(map));
-    }
-
-    private JobView jobView(final Inspection queue, final Content.QueuedJob job) {
-        return new JobView(
-                job.id(),
-                job.state(),
-                textOf(job.value()),
-                job.valueBytes(),
-                job.attempts(),
-                job.dueMs(),
-                job.error(),
-                job.schedule().orElse(null),
-                job.holder().map(NodeId::unsigned).orElse(null),
-                isServing(queue));
-    }
-
-    private TopicEventView eventView(final Inspection topic, final Content.RetainedEvent event) {
-        return new TopicEventView(
-                event.position(), event.key(), textOf(event.value()), event.valueBytes(), isServing(topic));
     }
 
     private String textOf(final Supplier<?> decoder) {
@@ -357,7 +275,7 @@ final class StateLists {
     }
 
     private static StateKind kindOf(final Inspection replica) {
-        return StateKind.of(groupOf(replica));
+        return StateTypes.kindOf(groupOf(replica));
     }
 
     private static String nameOf(final Inspection replica) {

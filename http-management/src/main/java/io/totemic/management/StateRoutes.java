@@ -6,6 +6,7 @@ package io.totemic.management;
 
 import io.totemic.Replicas;
 import io.totemic.log.NodeLoggers;
+import io.totemic.replicated.StateKind;
 import io.totemic.replicated.engine.BackupWriter;
 import io.totemic.replicated.engine.Backups;
 import io.totemic.spi.NodeResources;
@@ -34,11 +35,6 @@ final class StateRoutes extends AllDirectives {
 
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration BACKUP_TIMEOUT = Duration.ofSeconds(15);
-
-    /** A list that shows data of the application. */
-    private interface DataList {
-        Optional<? extends Paging.PageView<?>> page(StateLists lists, String name, Paging paging);
-    }
 
     private final Replicas replicas;
     private final ViewQuestion question;
@@ -73,22 +69,6 @@ final class StateRoutes extends AllDirectives {
 
     Route roles() {
         return list("roles", StateLists::roles);
-    }
-
-    Route entries() {
-        return at("entries", data("map", StateLists::entries));
-    }
-
-    Route events() {
-        return at("topic-events", data("topic", StateLists::events));
-    }
-
-    Route jobs() {
-        return at("jobs", data("queue", (lists, queue, paging) -> lists.jobs(queue, false, paging)));
-    }
-
-    Route deadJobs() {
-        return at("dead-jobs", data("queue", (lists, queue, paging) -> lists.jobs(queue, true, paging)));
     }
 
     Route change(final JobChanges.Change change) {
@@ -149,17 +129,18 @@ final class StateRoutes extends AllDirectives {
         return completeWithFuture(CompletableFuture.supplyAsync(work, blocking));
     }
 
-    /** The parameter that names the state is called like its kind. */
-    private Route data(final String kind, final DataList list) {
-        return get(() -> guard.confidential(
-                sender -> required(kind, name -> paged(paging -> answer(() -> pageOf(list, kind, name, paging))))));
+    /** A list that shows data of the application. The parameter that names the state is called like its kind. */
+    Route rows(final StateKind kind, final String list) {
+        final Function<String, Route> ofState = name -> paged(paging -> answer(() -> pageOf(kind, list, name, paging)));
+        return at(list, get(() -> guard.confidential(sender -> required(kind.label(), ofState))));
     }
 
-    private HttpResponse pageOf(final DataList list, final String kind, final String name, final Paging paging) {
-        return list.page(new StateLists(replicas), name, paging)
+    private HttpResponse pageOf(final StateKind kind, final String list, final String name, final Paging paging) {
+        return new StateLists(replicas)
+                .rows(kind, list, name, paging)
                 .map(page -> JsonAnswers.of(StatusCodes.OK, page))
-                .orElseGet(() ->
-                        JsonAnswers.error(StatusCodes.NOT_FOUND, "no " + kind + " " + name + " is open on this node"));
+                .orElseGet(() -> JsonAnswers.error(
+                        StatusCodes.NOT_FOUND, "no " + kind.noun() + " " + name + " is open on this node"));
     }
 
     private HttpResponse takeBackup(final String sender, final boolean mayBePartial) {

@@ -5,7 +5,6 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.budget.Fill;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The part of one replica in the budget of its node. Called only by the actor of that replica. */
@@ -43,6 +42,10 @@ public final class Account implements AutoCloseable {
         return footprint;
     }
 
+    StateUse use(final long refusals) {
+        return new StateUse(group, budget.titleOf(group), footprint, refusals);
+    }
+
     void askToTrimTail() {
         if (!isTailRequested.getAndSet(true)) {
             onTailTooLong.run();
@@ -71,10 +74,7 @@ public final class Account implements AutoCloseable {
             isServing = isNowServing;
         }
         if (alarm.isDue(now.bytes(), now.limitBytes())) {
-            alarm.onFill(
-                            new StateUse(group, now, 0).warning(),
-                            StateNames.of(group) + " uses " + Fill.of(now.bytes(), now.limitBytes()))
-                    .run();
+            alarm.onFill(use(0).warning(), use(0).describe()).run();
             budget.onAlarmChanged(group);
         }
     }

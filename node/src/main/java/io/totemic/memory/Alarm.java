@@ -33,13 +33,13 @@ final class Alarm {
                 : () -> REPLICA.info("There is room again: {}", allClear);
     }
 
-    Runnable onRefusal(final String group, final String reason) {
+    Runnable onRefusal(final String title, final String reason) {
         final boolean isFirst = !hasRefused;
         hasRefused = true;
         return isFirst
                 ? () -> REPLICA.warn(
                         "A call to {} was refused, because {}. Further refusals are counted, but not logged",
-                        StateNames.of(group),
+                        title,
                         reason)
                 : SILENCE;
     }

@@ -15,31 +15,26 @@ import io.totemic.annotation.InternalApi;
  * @param entries the entries of a map, the jobs of a queue, the events of a topic, or the locks in use
  */
 @InternalApi
-public record Footprint(Kind kind, long heapBytes, long bytes, long limitBytes, long entries) {
+public record Footprint(WhenFull whenFull, long heapBytes, long bytes, long limitBytes, long entries) {
     /** A state of unknown size. */
     public static final Footprint NONE = of(0);
 
-    /** How a state is treated when memory is short. */
-    public enum Kind {
-        /** Writes that make it grow are refused. */
-        MAP,
-        /** New jobs are refused. */
-        QUEUE,
-        /** The oldest events give way within its own limit, and new ones are refused beyond the budget. */
-        TOPIC,
-        /** New requests are refused, but only beyond a reserve. */
-        LOCKS,
-        /** Nothing is refused, because only the application knows which commands free memory. */
-        OTHER
-    }
+    /**
+     * How a state is treated when memory is short.
+     *
+     * @param dropsOldest whether old content gives way within its own limit, so that it is normal to be full
+     * @param hasReserve whether it holds only requests, which are refused only beyond a reserve
+     * @param advice tells an operator what happens at its own limit, and what helps
+     */
+    public record WhenFull(boolean dropsOldest, boolean hasReserve, String advice) {}
 
     /** The state of an application's own state machine. */
     public static Footprint of(final long heapBytes) {
-        return new Footprint(Kind.OTHER, heapBytes, heapBytes, 0, 0);
+        return new Footprint(new WhenFull(false, false, "nothing is refused"), heapBytes, heapBytes, 0, 0);
     }
 
     /** The same size, of a state whose limit is not known. */
     public Footprint withoutLimit() {
-        return new Footprint(kind, heapBytes, bytes, 0, entries);
+        return new Footprint(whenFull, heapBytes, bytes, 0, entries);
     }
 }

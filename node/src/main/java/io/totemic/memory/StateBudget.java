@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
 /**
@@ -59,6 +60,7 @@ public final class StateBudget {
         private Alarm alarm = new Alarm();
     }
 
+    private final UnaryOperator<String> titles;
     private final Ledger ledger = new Ledger(UNLIMITED);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
@@ -74,6 +76,15 @@ public final class StateBudget {
     private long lockBytes;
     private long requestBytes;
     private long refusals;
+
+    /** {@code titles} says how a user knows the state of a group, such as "map stock". */
+    public StateBudget(final UnaryOperator<String> titles) {
+        this.titles = titles;
+    }
+
+    String titleOf(final String group) {
+        return "the " + titles.apply(group);
+    }
 
     /**
      * Takes the budget from the settings.
@@ -139,9 +150,7 @@ public final class StateBudget {
         final Map<String, StateUse> all = new TreeMap<>();
         for (final Account account : accounts) {
             final Refusals refused = refusalsByGroup.get(account.group());
-            all.putIfAbsent(
-                    account.group(),
-                    new StateUse(account.group(), account.footprint(), refused == null ? 0 : refused.count));
+            all.putIfAbsent(account.group(), account.use(refused == null ? 0 : refused.count));
         }
         return List.copyOf(all.values());
     }
@@ -172,7 +181,7 @@ public final class StateBudget {
     public void onStateFull(final String group, final String reason) {
         final Runnable log;
         synchronized (this) {
-            log = count(group).alarm.onRefusal(group, reason);
+            log = count(group).alarm.onRefusal(titleOf(group), reason);
         }
         log.run();
     }
@@ -184,7 +193,7 @@ public final class StateBudget {
         synchronized (this) {
             count(group);
             refusals++;
-            log = alarm.onRefusal(group, reason);
+            log = alarm.onRefusal(titleOf(group), reason);
         }
         log.run();
         return reason;
@@ -215,7 +224,7 @@ public final class StateBudget {
             REPLICA.warn(
                     "The limit of {} is {}, but all states together may use only {}:"
                             + " give the nodes a larger heap or {}",
-                    StateNames.of(group),
+                    titleOf(group),
                     Fill.of(ofStateBytes),
                     Fill.of(limitBytes),
                     Fill.SETTING);
@@ -300,7 +309,7 @@ public final class StateBudget {
     }
 
     private static long lockBytesOf(final Footprint footprint) {
-        return footprint.kind() == Footprint.Kind.LOCKS ? footprint.heapBytes() : 0;
+        return footprint.whenFull().hasReserve() ? footprint.heapBytes() : 0;
     }
 
     /** The state has become nearly full, or has room again, so its next refusal is news. */

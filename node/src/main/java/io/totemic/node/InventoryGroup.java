@@ -7,6 +7,7 @@ package io.totemic.node;
 import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.map.MapStore;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
@@ -37,7 +38,6 @@ public final class InventoryGroup {
     public static final Duration PATIENCE = Duration.ofSeconds(7);
 
     private static final String NAME = "totemic.files";
-    private static final String MAPS = "totemic.map/";
 
     private static final int UNANSWERED_MAX = 64;
 
@@ -109,13 +109,13 @@ public final class InventoryGroup {
         return question.result;
     }
 
-    /** Of a node with an older build, only the groups that it has joined are known. */
+    /** Of a node with an older build, only the groups that it has joined are known. It stores only maps. */
     private synchronized FileInventory withUntold(
             final FileInventory told, final SortedMap<String, List<GroupMember>> groups) {
         final SortedMap<String, NodeSet> untold = new TreeMap<>();
         groups.forEach((name, joined) -> {
             final NodeSet older = nodesOf(joined).minus(members);
-            if (!doAllTell && name.startsWith(MAPS) && !older.isEmpty()) {
+            if (!doAllTell && name.startsWith(MapStore.KIND.prefix()) && !older.isEmpty()) {
                 untold.put(name, older);
             }
         });

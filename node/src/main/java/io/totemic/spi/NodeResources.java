@@ -31,7 +31,7 @@ public final class NodeResources implements Replicas.Source {
     private final HeldLocks heldLocks = new HeldLocks();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
-    private final StateBudget budget = new StateBudget();
+    private final StateBudget budget = new StateBudget(StateTypes::titleOf);
     private final ReplicaRegistry registry = new ReplicaRegistry(budget);
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
     private volatile LifeStore lives = LifeStore.NONE;
@@ -113,6 +113,14 @@ public final class NodeResources implements Replicas.Source {
     /** The states that are open on this node. */
     public OpenStates openStates() {
         return openStates;
+    }
+
+    /** What operators see of this replica. */
+    public Content contentOf(final ReplicaRegistry.Inspection replica) {
+        final String group = replica.status().group();
+        return StateTypes.of(group)
+                .map(type -> type.inspect(group, replica.content(), openStates))
+                .orElse(replica.content());
     }
 
     /** Stores the lives of the replicas on this node. */

@@ -17,5 +17,7 @@ public interface OpenState {
 
     boolean isClosed();
 
+    void close();
+
     CompletionStage<?> whenStopped();
 }

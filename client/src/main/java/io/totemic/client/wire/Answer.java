@@ -19,7 +19,10 @@ import io.totemic.topic.data.StoredEvent;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node answers to a {@link Call}. {@code openapi.json} explains the fields. */
+/**
+ * What a node answers to a {@link Call}. {@code openapi.json} explains the fields. A type that the Java client does not
+ * know has answers of its own, each with a {@code JsonTypeName}.
+ */
 @InternalApi
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "answer")
 @JsonSubTypes({
@@ -39,7 +42,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.Counts.class, name = "counts"),
     @JsonSubTypes.Type(value = Answer.Jobs.class, name = "jobs")
 })
-public sealed interface Answer {
+public interface Answer {
     /** The length of the keys and values that this answer carries. */
     default long contentBytes() {
         return 0;
@@ -47,10 +50,16 @@ public sealed interface Answer {
 
     record Done() implements Answer {}
 
-    record NotDone(Reason reason, String explanation) implements Answer {}
+    /** The code is a string, because a later node may have more of them. A node of version 1 sends none. */
+    record NotDone(Reason reason, String code, String explanation) implements Answer {
+        /** A refusal that has no more to say to a program than its reason. */
+        public NotDone(final Reason reason, final String explanation) {
+            this(reason, reason.name(), explanation);
+        }
+    }
 
-    /** With {@code guardsWrites}, calls that change a queue or a topic may name the session too. */
-    record SessionOpened(String session, long node, long timeoutMs, boolean guardsWrites) implements Answer {}
+    /** The version is the latest one that client and node both speak. A node of version 1 sends none. */
+    record SessionOpened(String session, long node, long timeoutMs, Integer version) implements Answer {}
 
     /** Nothing was done, because this node does not know the session. */
     record SessionEnded() implements Answer {}

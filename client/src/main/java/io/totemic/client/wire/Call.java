@@ -7,8 +7,10 @@ package io.totemic.client.wire;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.totemic.annotation.InternalApi;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.queue.QueueStore;
@@ -16,7 +18,9 @@ import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StateKind;
 import io.totemic.topic.From;
+import io.totemic.topic.TopicStore;
 import java.util.List;
 import java.util.Objects;
 
@@ -54,17 +58,35 @@ import java.util.Objects;
     @JsonSubTypes.Type(value = Call.StopConsumer.class, name = "stop-consumer")
 })
 public sealed interface Call {
+
+    /**
+     * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
+     * needs a new version, and must be null unless it is used.
+     */
+    int VERSION = 2;
+
+    /** The first version that has this call with the fields that it uses. */
+    default int sinceVersion() {
+        return 1;
+    }
+
+    /** A call that names a replicated state. */
+    sealed interface Named extends Call {
+
+        StateName state();
+    }
     /** A call that needs a session. */
     sealed interface InSession extends Call {
         String session();
     }
 
-    /** A call to a replicated state. */
-    sealed interface ToState extends Call {
-        StateName state();
+    /** A call to a replicated state. A type that the Java client does not know has calls of its own. */
+    non-sealed interface ToState extends Named {
 
         /** Whether a keeper creates the state if it does not exist. */
-        boolean create();
+        default boolean create() {
+            return false;
+        }
 
         Long timeoutMs();
 
@@ -82,7 +104,7 @@ public sealed interface Call {
 
         @Override
         default StateName state() {
-            return StateName.Kind.MAP.named(map());
+            return new StateName(MapStore.KIND, map());
         }
 
         @Override
@@ -96,7 +118,7 @@ public sealed interface Call {
 
         @Override
         default StateName state() {
-            return StateName.Kind.TOPIC.named(topic());
+            return new StateName(TopicStore.KIND, topic());
         }
 
         @Override
@@ -110,7 +132,7 @@ public sealed interface Call {
 
         @Override
         default StateName state() {
-            return StateName.Kind.QUEUE.named(queue());
+            return new StateName(QueueStore.KIND, queue());
         }
 
         @Override
@@ -119,12 +141,40 @@ public sealed interface Call {
         }
     }
 
-    /** A call about a consumer that {@link Consume} has added to the session. */
-    sealed interface ToConsumer extends InSession {
-        long consumer();
+    /** A call about something that a type keeps for the session. */
+    non-sealed interface ToType extends InSession {
+        StateKind kind();
     }
 
-    record OpenSession() implements Call {}
+    /** A call about a consumer that {@link Consume} has added to the session. */
+    sealed interface ToConsumer extends ToType {
+        long consumer();
+
+        @Override
+        default StateKind kind() {
+            return QueueStore.KIND;
+        }
+    }
+
+    /** Asks to be told of changes: of all, unless it has a key. */
+    non-sealed interface ToWatch extends InSession, Named {
+        long id();
+
+        default EncodedKey key() {
+            return EncodedKey.exactly(Bytes.of(new byte[0]));
+        }
+
+        default boolean prefix() {
+            return true;
+        }
+    }
+
+    /** The version is the latest one that the client speaks; null to take that of the node. */
+    record OpenSession(Integer version) implements Call {
+        public OpenSession {
+            Limits.require(version == null || version >= 1, "version must be 1 or more");
+        }
+    }
 
     record Heartbeat(String session, long waitMs) implements InSession {}
 
@@ -138,7 +188,7 @@ public sealed interface Call {
             if (election == null) {
                 ThreadLocks.check(key, null);
             } else {
-                Limits.checkElection(election);
+                Candidate.ELECTIONS.checkedGroupOf(election);
             }
             Limits.require(election == null || !shared, "the lead of an election cannot be shared");
             Limits.require(timeoutMs == null || timeoutMs >= 0, "timeoutMs must not be negative");
@@ -151,22 +201,16 @@ public sealed interface Call {
 
     record Get(String map, boolean create, Long timeoutMs, EncodedKey key) implements ToMap {
         public Get {
-            Limits.checkMap(map);
             Limits.require(key != null, "key is missing");
         }
     }
 
-    record Count(String map, boolean create, Long timeoutMs) implements ToMap {
-        public Count {
-            Limits.checkMap(map);
-        }
-    }
+    record Count(String map, boolean create, Long timeoutMs) implements ToMap {}
 
     /** A later page needs the cursor of the page before it, and the last key of that page. */
     record Scan(String map, boolean create, Long timeoutMs, EncodedKey prefix, String cursor, EncodedKey after)
             implements ToMap {
         public Scan {
-            Limits.checkMap(map);
             Limits.require(cursor == null || after != null, "a cursor needs the last key as \"after\"");
         }
     }
@@ -182,13 +226,17 @@ public sealed interface Call {
             FenceField fence)
             implements ToMap {
         public Write {
-            Limits.checkMap(map);
             Limits.require(
                     changes != null && changes.stream().allMatch(Objects::nonNull),
                     "changes must be a list of objects");
             Limits.require(
                     session != null || changes.stream().noneMatch(Edit::ephemeral),
                     "an ephemeral entry needs a session");
+        }
+
+        @Override
+        public int sinceVersion() {
+            return fence == null ? 1 : 2;
         }
     }
 
@@ -215,21 +263,16 @@ public sealed interface Call {
         }
     }
 
-    record Destroy(String map, Long timeoutMs) implements ToMap {
-        public Destroy {
-            Limits.checkMap(map);
+    record Destroy(String map, Long timeoutMs) implements ToMap {}
+
+    record Watch(String session, long id, String map, EncodedKey key, boolean prefix) implements ToWatch {
+        public Watch {
+            Limits.require(key != null, "key is missing");
         }
 
         @Override
-        public boolean create() {
-            return false;
-        }
-    }
-
-    record Watch(String session, long id, String map, EncodedKey key, boolean prefix) implements InSession {
-        public Watch {
-            Limits.checkMap(map);
-            Limits.require(key != null, "key is missing");
+        public StateName state() {
+            return new StateName(MapStore.KIND, map);
         }
     }
 
@@ -238,7 +281,6 @@ public sealed interface Call {
     record Publish(String topic, boolean create, Long timeoutMs, String session, String key, Bytes value)
             implements ToTopic {
         public Publish {
-            StateName.Kind.TOPIC.check(topic);
             key = Limits.checkedEventKey(key);
             Limits.require(value != null, "value is missing");
         }
@@ -248,7 +290,6 @@ public sealed interface Call {
     record ReadEvents(String topic, boolean create, Long timeoutMs, Place after, boolean fromNow, String prefix)
             implements ToTopic {
         public ReadEvents {
-            StateName.Kind.TOPIC.check(topic);
             prefix = Limits.checkedEventKey(prefix);
             Limits.require(after == null || !fromNow, "give either after or fromNow");
         }
@@ -261,28 +302,16 @@ public sealed interface Call {
         }
     }
 
-    record LastPlace(String topic, boolean create, Long timeoutMs) implements ToTopic {
-        public LastPlace {
-            StateName.Kind.TOPIC.check(topic);
-        }
-    }
+    record LastPlace(String topic, boolean create, Long timeoutMs) implements ToTopic {}
 
-    record WatchTopic(String session, long id, String topic) implements InSession {
-        public WatchTopic {
-            StateName.Kind.TOPIC.check(topic);
-        }
-    }
-
-    record DestroyTopic(String topic, Long timeoutMs) implements ToTopic {
-        public DestroyTopic {
-            StateName.Kind.TOPIC.check(topic);
-        }
-
+    record WatchTopic(String session, long id, String topic) implements ToWatch {
         @Override
-        public boolean create() {
-            return false;
+        public StateName state() {
+            return new StateName(TopicStore.KIND, topic);
         }
     }
+
+    record DestroyTopic(String topic, Long timeoutMs) implements ToTopic {}
 
     record PutJob(
             String queue,
@@ -296,7 +325,6 @@ public sealed interface Call {
             String schedule)
             implements ToQueue {
         public PutJob {
-            StateName.Kind.QUEUE.check(queue);
             final var unused = new NewJob(id, value, delaySeconds, atMs, schedule);
         }
 
@@ -307,34 +335,19 @@ public sealed interface Call {
 
     record CancelJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
         public CancelJob {
-            StateName.Kind.QUEUE.check(queue);
             Limits.require(id != null, "id is missing");
         }
     }
 
     record RetryJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
         public RetryJob {
-            StateName.Kind.QUEUE.check(queue);
             Limits.require(id != null, "id is missing");
         }
     }
 
-    record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter) implements ToQueue {
-        public CountJobs {
-            StateName.Kind.QUEUE.check(queue);
-        }
-    }
+    record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter) implements ToQueue {}
 
-    record DestroyQueue(String queue, Long timeoutMs) implements ToQueue {
-        public DestroyQueue {
-            StateName.Kind.QUEUE.check(queue);
-        }
-
-        @Override
-        public boolean create() {
-            return false;
-        }
-    }
+    record DestroyQueue(String queue, Long timeoutMs) implements ToQueue {}
 
     /** Adds a consumer to the session, or changes its slots. */
     record Consume(
@@ -347,7 +360,6 @@ public sealed interface Call {
             RetryPolicy redelivery)
             implements ToQueue {
         public Consume {
-            StateName.Kind.QUEUE.check(queue);
             Limits.require(session != null, "a consumer needs a session");
             Limits.require(
                     slots != null && slots >= 0 && slots <= QueueStore.SLOTS_MAX,

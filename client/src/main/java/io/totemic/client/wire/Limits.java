@@ -6,7 +6,6 @@ package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.topic.data.StoredEvent;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /** The limits that clients and nodes both know. */
@@ -31,25 +30,7 @@ public final class Limits {
     /** Each has a connection of its own. */
     public static final int CONSUMERS_IN_SESSION_MAX = 32;
 
-    /** What the prefix of its group leaves of 128 bytes. */
-    private static final int ELECTION_NAME_BYTES_MAX = 99;
-
     private Limits() {}
-
-    public static void checkMap(final String name) {
-        StateName.Kind.MAP.check(name);
-    }
-
-    public static void checkElection(final String name) {
-        checkName("an election", name, ELECTION_NAME_BYTES_MAX);
-    }
-
-    static void checkName(final String of, final String name, final int bytesMax) {
-        final byte[] bytes = name == null ? new byte[0] : name.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length == 0 || bytes.length > bytesMax || !new String(bytes, StandardCharsets.UTF_8).equals(name)) {
-            throw new IllegalArgumentException("the name of " + of + " must have 1 to " + bytesMax + " bytes of UTF-8");
-        }
-    }
 
     /** A key or prefix that was left out is empty. */
     static String checkedEventKey(final String key) {

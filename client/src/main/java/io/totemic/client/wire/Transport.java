@@ -24,8 +24,10 @@ public interface Transport {
         UNREACHABLE,
         /** Nothing was done, but another attempt may succeed. */
         BUSY,
-        /** Nothing was done, because of a token, a certificate or the request itself. */
+        /** Nothing was done, because of a token, a certificate or the size of the request. */
         DENIED,
+        /** Nothing was done, because the node cannot read a call. */
+        MALFORMED,
         /** The calls may have been made, or may still be. */
         UNKNOWN
     }

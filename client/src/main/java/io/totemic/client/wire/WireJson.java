@@ -6,6 +6,7 @@ package io.totemic.client.wire;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -33,6 +34,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Calls and answers as JSON. A call with an unknown field is refused, since that may be a mistyped condition. An answer
@@ -40,11 +42,6 @@ import java.util.stream.Collectors;
  */
 @InternalApi
 public final class WireJson {
-    /** The names of all calls. */
-    public static final List<String> CALLS = Arrays.stream(
-                    Call.class.getAnnotation(JsonSubTypes.class).value())
-            .map(JsonSubTypes.Type::name)
-            .toList();
 
     private static final int NESTING_MAX = 200;
     private static final int TOKENS_MAX = 500_000;
@@ -62,7 +59,23 @@ public final class WireJson {
         void to(T value, JsonGenerator out) throws IOException;
     }
 
-    private WireJson() {}
+    /** The names of all calls that this object reads. */
+    public final List<String> names;
+
+    private final ObjectMapper decoder = mapper(false, TOKENS_MAX);
+
+    /** Reads the calls of the Java client, and these. Each of them has a {@link JsonTypeName}. */
+    public WireJson(final List<Class<? extends Call>> more) {
+        more.forEach(decoder::registerSubtypes);
+        names = Stream.concat(
+                        Arrays.stream(Call.class
+                                        .getAnnotation(JsonSubTypes.class)
+                                        .value())
+                                .map(JsonSubTypes.Type::name),
+                        more.stream().map(call -> call.getAnnotation(JsonTypeName.class)
+                                .value()))
+                .toList();
+    }
 
     private static ObjectMapper mapper(final boolean isReadable, final long tokensMax) {
         final SimpleModule forms = new SimpleModule("totemic-client");
@@ -122,14 +135,17 @@ public final class WireJson {
     }
 
     /** Reads a batch. The message of the exception is meant for whoever has sent it. */
-    public static List<Call> decodeCalls(final byte[] json) throws IOException {
+    public List<Call> decodeCalls(final byte[] json) throws IOException {
         try {
-            final Call[] calls = RAW.readValue(json, Call[].class);
+            final Call[] calls = decoder.readValue(json, Call[].class);
             if (calls == null
                     || calls.length == 0
                     || calls.length > Limits.CALLS_IN_BATCH_MAX
                     || Arrays.asList(calls).contains(null)) {
                 throw new IOException("a batch must be a list of 1 to " + Limits.CALLS_IN_BATCH_MAX + " calls");
+            }
+            for (final Call call : calls) {
+                checkName(call);
             }
             return List.of(calls);
         } catch (final JsonProcessingException e) {
@@ -138,7 +154,7 @@ public final class WireJson {
     }
 
     /** Reads the fields of the call with this name. */
-    public static Call decodeCall(final String name, final byte[] json) throws IOException {
+    public Call decodeCall(final String name, final byte[] json) throws IOException {
         try (JsonParser fields = json.length == 0 ? RAW.createParser("{}") : RAW.createParser(json);
                 TokenBuffer head = new TokenBuffer(RAW, false)) {
             if (fields.nextToken() != JsonToken.START_OBJECT) {
@@ -146,9 +162,23 @@ public final class WireJson {
             }
             head.writeStartObject();
             head.writeStringField("call", name);
-            return RAW.readValue(JsonParserSequence.createFlattened(false, head.asParser(), fields), Call.class);
+            return checkName(
+                    decoder.readValue(JsonParserSequence.createFlattened(false, head.asParser(), fields), Call.class));
         } catch (final JsonProcessingException e) {
             throw explained(e);
+        }
+    }
+
+    private static Call checkName(final Call call) throws IOException {
+        try {
+            if (call instanceof Call.Named named) {
+                final StateName state = named.state();
+                Limits.require(state.name() != null, state.kind().label() + " is missing");
+                state.kind().checkedGroupOf(state.name());
+            }
+            return call;
+        } catch (final IllegalArgumentException wrong) {
+            throw new IOException(wrong.getMessage(), wrong);
         }
     }
 

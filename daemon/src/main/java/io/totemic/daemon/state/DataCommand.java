@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -202,8 +201,7 @@ public final class DataCommand {
 
     private void warnIfLeftOut(final JsonNode replica) {
         if (!replica.path("isDurable").asBoolean(true)
-                && Set.of("map", "topic", "machine")
-                        .contains(replica.path("kind").asText())) {
+                && replica.path("holdsData").asBoolean(true)) {
             err().println("Left out, since it is not durable: "
                     + replica.path("group").asText());
         }

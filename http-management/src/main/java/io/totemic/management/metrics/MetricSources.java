@@ -24,7 +24,7 @@ import java.util.SortedMap;
  *
  * @param cluster name of the cluster
  * @param lease how long quorum may be relied on
- * @param counts the {@link io.totemic.management.status.StateCounts} of each group
+ * @param counts the {@link io.totemic.spi.Content#counts} of each group
  */
 public record MetricSources(
         String cluster,

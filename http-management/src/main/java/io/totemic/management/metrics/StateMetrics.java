@@ -7,6 +7,8 @@ package io.totemic.management.metrics;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.totemic.budget.BudgetUse;
 import io.totemic.memory.StateUse;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,16 +57,17 @@ final class StateMetrics {
     }
 
     static void addCountsTo(final MetricFamilies families, final Map<String, Map<String, Long>> counts) {
-        families.gauge(
-                "queue_jobs",
-                "Jobs of a queue that are waiting, ready, claimed or dead.",
-                select(counts, "waiting", "ready", "claimed", "dead"));
-        families.gauge("queue_consumers", "Consumers of a queue in the whole cluster.", select(counts, "consumers"));
-        families.counter("topic_removed_events", "Events that a topic no longer retains.", select(counts, "removed"));
-        families.gauge(
-                "role_workloads",
-                "Workloads that have no node (vacant), one node (single), or more (redundant).",
-                select(counts, "vacant", "single", "redundant"));
+        for (final StateType type : StateTypes.ALL) {
+            final Map<String, Map<String, Long>> ofType = new HashMap<>(counts);
+            ofType.keySet().removeIf(group -> !group.startsWith(type.kind().prefix()));
+            for (final StateType.Metric metric : type.metrics()) {
+                if (metric.isCounter()) {
+                    families.counter(metric.name(), metric.help(), select(ofType, metric.counts()));
+                } else {
+                    families.gauge(metric.name(), metric.help(), select(ofType, metric.counts()));
+                }
+            }
+        }
     }
 
     /** Several counts in one metric are told apart by the label {@code state}. */

@@ -6,6 +6,8 @@ package io.totemic.management.status;
 
 import io.totemic.budget.Fill;
 import io.totemic.protocol.Shown;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -125,13 +127,16 @@ public final class StatusPage {
                 : " for " + times.since(view.quorum().sinceMs());
     }
 
-    /** First, because the operator of an application looks for these; of them first those that do not serve. */
+    /** First, because the operator of an application looks for these; first those that do not serve, then data. */
     private void states() {
         final List<StatusView.Group> states = view.groups().stream()
                 .filter(group -> group.replica() != null)
                 .sorted(Comparator.comparing(
                                 (StatusView.Group group) -> group.replica().equals("serves"))
-                        .thenComparing(group -> StateKind.of(group.name())))
+                        .thenComparing(group -> StateTypes.of(group.name())
+                                .filter(StateType::holdsData)
+                                .isEmpty())
+                        .thenComparing(group -> StateTypes.kindOf(group.name()).noun()))
                 .toList();
         final String used = view.budgets().stream()
                 .filter(budget -> budget.name().equals(StatusView.Budget.STATE) && budget.limitBytes() > 0)

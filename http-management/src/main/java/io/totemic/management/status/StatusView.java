@@ -6,6 +6,7 @@ package io.totemic.management.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.totemic.spi.StateTypes;
 import java.util.List;
 
 /**
@@ -112,16 +113,10 @@ public record StatusView(
     @JsonPropertyOrder({"name", "members", "nodes", "replica", "title"})
     public record Group(String name, int members, List<Long> nodes, String replica) {
 
-        private static final String PLANNING = "totemic.roles/";
-
         /** As the application knows it: {@code map payments} for the group {@code totemic.map/payments}. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public String title() {
-            if (name.startsWith(PLANNING)) {
-                return "planning of roles " + name.substring(PLANNING.length());
-            }
-            final StateKind kind = StateKind.of(name);
-            return kind == StateKind.MACHINE && replica == null ? name : kind.titleOf(name);
+            return replica == null && StateTypes.of(name).isEmpty() ? name : StateTypes.titleOf(name);
         }
     }
 

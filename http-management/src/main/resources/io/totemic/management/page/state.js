@@ -7,8 +7,6 @@ import {at} from "./words.js";
 
 const ROWS = 20;
 
-const KINDS = {locks: "lock table", machine: "state machine"};
-
 /** The names of the nodes by their ids. */
 let names = new Map();
 
@@ -21,14 +19,11 @@ const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`)
 /** An embedded node opens this table by itself. */
 const tableName = (name) => (name === "totemic.default" ? "default" : name);
 
-/** Counts that an operator has to do something about. */
-const TROUBLES = ["dead", "vacant"];
-
-function entries({size, counts}) {
+function entries({size, counts, troubles}) {
   const parts = Object.entries(counts)
     .filter(([name, count]) => count > 0 || name === "consumers")
     .map(([name, count]) =>
-      html("span", TROUBLES.includes(name) ? {class: "attention"} : {}, `${name} ${count.toLocaleString("en")}`),
+      html("span", troubles.includes(name) ? {class: "attention"} : {}, `${name} ${count.toLocaleString("en")}`),
     )
     .flatMap((part, index) => [index === 0 ? ": " : ", ", part]);
   return size === null ? null : html("span", {}, size.toLocaleString("en"), ...parts);
@@ -100,10 +95,10 @@ class PagedTable {
 
 const replicas = new PagedTable("replicas", "&leaders=false", "Replicated state", {
   Name: (replica) => (replica.kind === "locks" ? tableName(replica.name) : replica.name),
-  Kind: (replica) => (KINDS[replica.kind] ?? replica.kind) + (replica.isDurable ? ", durable" : ""),
+  Kind: (replica) => replica.noun + (replica.isDurable ? ", durable" : ""),
   Entries: entries,
-  Size: ({kind, usedBytes, limitBytes, refusals}) =>
-    usedBytes === null ? null : fill(usedBytes, limitBytes, refusals, kind === "topic"),
+  Size: ({dropsOldest, usedBytes, limitBytes, refusals}) =>
+    usedBytes === null ? null : fill(usedBytes, limitBytes, refusals, dropsOldest),
   "Replica here": (replica) => (replica.isServing ? serves(replica) : waits(replica.reason)),
 });
 const leaders = new PagedTable("leaders", "", "Leaders", {

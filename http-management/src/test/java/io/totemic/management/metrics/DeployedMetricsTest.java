@@ -210,7 +210,7 @@ final class DeployedMetricsTest {
                 new NodeJournal().host(),
                 List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
                 new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
-                List.of(new StateUse("orders", Footprint.NONE, 0)),
+                List.of(new StateUse("orders", "the map orders", Footprint.NONE, 0)),
                 Map.of("totemic.queue/mails", Map.of("dead", 1L, "consumers", 2L))));
     }
 }

@@ -45,6 +45,9 @@ import org.junit.jupiter.api.Test;
 /** What an operator reads about a cluster of three nodes, as node 1 sees it. */
 final class StatusPageTest {
 
+    private static final Footprint.WhenFull WHEN_FULL = new Footprint.WhenFull(
+            false, false, "writes that make it grow are refused: remove entries, or raise MapSettings.withLimitBytes");
+
     private static final ClusterConfig CONFIG = ClusterConfig.fromText("""
             totem {
                 version: 2
@@ -147,8 +150,13 @@ final class StatusPageTest {
     @Test
     void shouldWarnOfAMapAndABudgetThatAreNearlyFull() {
         states = List.of(
-                new StateUse("totemic.map/payments", new Footprint(Footprint.Kind.MAP, 0, 52 << 20, 64 << 20, 9), 0),
-                new StateUse("totemic.map/roomy", new Footprint(Footprint.Kind.MAP, 0, 51 << 20, 64 << 20, 9), 0));
+                new StateUse(
+                        "totemic.map/payments",
+                        "the map payments",
+                        new Footprint(WHEN_FULL, 0, 52 << 20, 64 << 20, 9),
+                        0),
+                new StateUse(
+                        "totemic.map/roomy", "the map roomy", new Footprint(WHEN_FULL, 0, 51 << 20, 64 << 20, 9), 0));
         budget = new BudgetUse(103 << 20, 128 << 20, Optional.of(THREE), 0, 0);
 
         final StatusView view = view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);

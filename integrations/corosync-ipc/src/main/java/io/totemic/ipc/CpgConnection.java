@@ -22,6 +22,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.StateTypes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -52,17 +53,7 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
 
     /** Beginnings of the names of groups whose members in the node would have to hold whatever a client sends. */
     private static final List<String> OWN_GROUPS = List.of(
-            ClusterCommands.GROUP,
-            Keeping.KEEPERS,
-            Keeping.VOTERS,
-            BUDGET_GROUP,
-            FILES_GROUP,
-            "totemic.members",
-            "totemic.map/",
-            "totemic.queue/",
-            "totemic.topic/",
-            "totemic.lock/",
-            "totemic.locks/");
+            ClusterCommands.GROUP, Keeping.KEEPERS, Keeping.VOTERS, BUDGET_GROUP, FILES_GROUP, "totemic.members");
 
     /** About the memory that an element of an iterator needs. */
     private static final int NEXT_BYTES = 64;
@@ -257,7 +248,8 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             respond(CpgMessages.done(CpgMessages.JOIN, ClientError.INVALID_PARAM));
             return;
         }
-        if (OWN_GROUPS.stream().anyMatch(name::startsWith)) {
+        if (OWN_GROUPS.stream().anyMatch(name::startsWith)
+                || StateTypes.of(name).isPresent()) {
             respond(CpgMessages.done(CpgMessages.JOIN, ClientError.ACCESS));
             return;
         }

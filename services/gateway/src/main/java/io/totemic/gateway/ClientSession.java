@@ -7,20 +7,16 @@ package io.totemic.gateway;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.Reason;
 import io.totemic.map.data.Bytes;
-import io.totemic.map.engine.ProxyMap;
-import io.totemic.queue.engine.ProxyQueue;
+import io.totemic.spi.ClientRequests;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,15 +38,12 @@ final class ClientSession {
     private record Heartbeat(Question question, long arrivedNs, long untilNs) {}
 
     final String id;
-    final long number;
 
-    /** The maps to which the session has written ephemeral entries. */
-    final Set<ProxyMap> maps = new LinkedHashSet<>();
+    /** This session as the types know it. Its news lead to {@link #review}. */
+    final ClientRequests.Session ofTypes;
 
     private final Watches allWatches;
-    private final Runnable onNews;
     private final Map<Long, SessionLock> locks = new LinkedHashMap<>();
-    private final Map<Long, SessionConsumer> consumers = new LinkedHashMap<>();
     private final Map<Long, Watches.Watch> watches = new LinkedHashMap<>();
 
     /** The changed keys of each watch that has changes; none if any key may have changed. */
@@ -62,23 +55,22 @@ final class ClientSession {
     private long notedBytes;
     private long activeAtNs;
 
-    /** {@code onNews} runs on any thread, and must lead to {@link #review}. */
-    ClientSession(
-            final String id, final long number, final Watches allWatches, final Runnable onNews, final long nowNs) {
+    ClientSession(final String id, final ClientRequests.Session ofTypes, final Watches allWatches, final long nowNs) {
         this.id = id;
-        this.number = number;
+        this.ofTypes = ofTypes;
         this.allWatches = allWatches;
-        this.onNews = onNews;
         activeAtNs = nowNs;
     }
 
-    private static long waitNs(final long waitMs) {
-        return TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(waitMs, Limits.WAIT_MAX.toMillis())));
+    /** Null waits as long as a node allows. */
+    private static long waitNs(final Long waitMs) {
+        final long mostMs = Limits.WAIT_MAX.toMillis();
+        return TimeUnit.MILLISECONDS.toNanos(waitMs == null ? mostMs : Math.max(0, Math.min(waitMs, mostMs)));
     }
 
     void onHeartbeat(final Question question, final Call.Heartbeat call, final long nowNs) {
         if (heartbeat != null) {
-            heartbeat.question.refuse(Reason.NOT_READY, "a later heartbeat has replaced this one");
+            heartbeat.question.refuse(Refusal.HEARTBEAT_REPLACED, "a later heartbeat has replaced this one");
         }
         heartbeat = new Heartbeat(question, nowNs, nowNs + waitNs(call.waitMs()));
         activeAtNs = nowNs;
@@ -87,15 +79,17 @@ final class ClientSession {
     void onAcquire(final Question question, final Call.Acquire call, final TableCalls table, final long arrivedNs) {
         if (!locks.containsKey(call.id()) && locks.size() >= Limits.LOCKS_IN_SESSION_MAX) {
             question.refuse(
-                    Reason.FULL, "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
+                    Refusal.TOO_MANY_LOCKS,
+                    "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
             return;
         }
-        final SessionLock lock = locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, onNews));
+        final SessionLock lock =
+                locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, ofTypes.onNews()));
         if (!lock.isRepeatedBy(call)) {
-            question.refuse(Reason.REFUSED, "id " + call.id() + " is in use for another lock: choose a new one");
+            question.refuse(Refusal.ID_IN_USE, "id " + call.id() + " is in use for another lock: choose a new one");
             return;
         }
-        final long untilNs = arrivedNs + waitNs(Objects.requireNonNullElse(call.waitMs(), Long.MAX_VALUE));
+        final long untilNs = arrivedNs + waitNs(call.waitMs());
         parked.add(new Parked(
                 question,
                 untilNs,
@@ -115,7 +109,7 @@ final class ClientSession {
     void onDowngrade(final Question question, final long lockId, final long nowNs) {
         final SessionLock lock = locks.get(lockId);
         if (lock == null || lock.call.election() != null) {
-            question.refuse(Reason.REFUSED, "the session has no lock with id " + lockId);
+            question.refuse(Refusal.NO_SUCH_ID, "the session has no lock with id " + lockId);
         } else {
             park(question, lock.proxy.downgrade(), atNs -> lock.report(nowNs, atNs), nowNs);
         }
@@ -127,71 +121,15 @@ final class ClientSession {
             final LongFunction<Answer> answerAt,
             final long nowNs) {
         parked.add(new Parked(question, nowNs + Limits.WAIT_MAX.toNanos(), until::isDone, answerAt));
-        final var unused = until.thenRun(onNews);
+        final var unused = until.thenRun(ofTypes.onNews());
     }
 
-    /** {@code freeSlots} is what the consumers of all sessions leave. */
-    Answer onConsume(final Call.Consume call, final ProxyQueue queue, final int freeSlots, final long nowNs) {
-        final SessionConsumer known = consumers.get(call.consumer());
-        if (known != null && !known.queue.equals(queue)) {
-            return new Answer.NotDone(
-                    Reason.REFUSED, "consumer " + call.consumer() + " has another queue: choose a new number");
-        }
-        if (call.slots() > Math.max(0, freeSlots) + (known == null ? 0 : known.load())
-                || (known == null && consumers.size() >= Limits.CONSUMERS_IN_SESSION_MAX)) {
-            return new Answer.NotDone(Reason.FULL, "the session has too many consumers, or its node too many slots");
-        }
-        try {
-            consumers
-                    .computeIfAbsent(
-                            call.consumer(),
-                            absent ->
-                                    new SessionConsumer(queue, call.state().group(), call.redelivery(), onNews, nowNs))
-                    .resize(call.slots());
-            return new Answer.Done();
-        } catch (final IllegalStateException noRoom) {
-            return new Answer.NotDone(Reason.FULL, noRoom.getMessage());
-        }
-    }
-
-    void onConsumerCall(final Question question, final Call.ToConsumer call, final long nowNs) {
-        final SessionConsumer consumer = consumers.get(call.consumer());
-        if (call instanceof Call.StopConsumer) {
-            Optional.ofNullable(consumers.remove(call.consumer())).ifPresent(stopped -> stopped.stop(true));
-            question.answer(new Answer.Done());
-        } else if (consumer == null) {
-            question.refuse(Reason.REFUSED, "the session has no consumer " + call.consumer());
-        } else if (call instanceof Call.TakeJobs take) {
-            consumer.onAsked(take.after(), nowNs);
-            parked.add(new Parked(
-                    question,
-                    nowNs + waitNs(Objects.requireNonNullElse(take.waitMs(), Long.MAX_VALUE)),
-                    consumer::hasNews,
-                    atNs -> consumer.report()));
+    void onWaiting(final Question question, final ClientRequests.Waiting call, final long nowNs) {
+        if (call.isReady().getAsBoolean()) {
+            question.answer(call.answer().get());
         } else {
-            final CompletableFuture<Boolean> effect =
-                    call instanceof Call.EndJob end ? consumer.end(end) : consumer.extend((Call.ExtendJob) call);
-            park(
-                    question,
-                    effect,
-                    atNs -> effect.isDone() && !effect.isCompletedExceptionally()
-                            ? Answer.Effect.of(effect.join())
-                            : new Answer.NotDone(Reason.UNKNOWN, "the queue has not confirmed it"),
-                    nowNs);
-        }
-    }
-
-    int slots() {
-        return consumers.values().stream().mapToInt(SessionConsumer::load).sum();
-    }
-
-    void stopUselessConsumers(final long nowNs) {
-        for (final Iterator<SessionConsumer> all = consumers.values().iterator(); all.hasNext(); ) {
-            final SessionConsumer consumer = all.next();
-            if (consumer.queue.isClosed() || consumer.isAbandoned(nowNs)) {
-                all.remove();
-                consumer.stop(consumer.queue.isClosed());
-            }
+            parked.add(new Parked(question, nowNs + waitNs(call.waitMs()), call.isReady(), atNs -> call.answer()
+                    .get()));
         }
     }
 
@@ -201,7 +139,7 @@ final class ClientSession {
         }
         onUnwatch(watch.id());
         if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
-            return new Answer.NotDone(Reason.FULL, "the session or its node has no room for another watch");
+            return Refusal.TOO_MANY_WATCHES.because("the session or its node has no room for another watch");
         }
         watches.put(watch.id(), watch);
         return new Answer.Done();
@@ -234,7 +172,7 @@ final class ClientSession {
         for (final Parked call : parked) {
             if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
                 call.question.answer(call.answerAt.apply(nowNs));
-                activeAtNs = call.question.call() instanceof Call.ToConsumer ? activeAtNs : nowNs;
+                activeAtNs = call.question.call() instanceof Call.ToType ? activeAtNs : nowNs;
             }
         }
         parked.removeIf(call -> call.question.isAnswered());
@@ -278,12 +216,10 @@ final class ClientSession {
         return locks.size();
     }
 
-    /** Whether a lock or a consumer of this session is in one of these groups. */
+    /** Whether a lock of this session is in one of these groups. */
     boolean dependsOnAny(final Set<String> groups) {
-        return !groups.isEmpty()
-                && (locks.values().stream()
-                                .anyMatch(lock -> groups.contains(LockEngine.TABLES.groupOf(States.tableOf(lock.call))))
-                        || consumers.values().stream().anyMatch(consumer -> groups.contains(consumer.group)));
+        return locks.values().stream()
+                .anyMatch(lock -> groups.contains(LockEngine.TABLES.groupOf(States.tableOf(lock.call))));
     }
 
     boolean uses(final TableCalls table) {
@@ -291,8 +227,7 @@ final class ClientSession {
     }
 
     /** The client has closed the session, or all its leases are long over. */
-    void end(final boolean isPlanned) {
-        consumers.values().forEach(consumer -> consumer.stop(isPlanned));
+    void end() {
         locks.values().forEach(lock -> {
             final var unused = lock.proxy.release();
         });

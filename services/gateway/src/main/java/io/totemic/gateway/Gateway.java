@@ -8,7 +8,10 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.WireJson;
 import io.totemic.map.Reason;
+import io.totemic.spi.StateTypes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 @InternalApi
 public final class Gateway implements AutoCloseable {
+    /** Reads the calls of all types on the class path. */
+    public static final WireJson CALLS = new WireJson(
+            StateTypes.ALL.stream().flatMap(type -> type.calls().stream()).toList());
+
     private static final int PENDING_CALLS_MAX = 8_192;
 
     /** Opens the state of a group on a keeper, or says why it does not. */
@@ -55,8 +62,8 @@ public final class Gateway implements AutoCloseable {
         if (admit(batch, answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));
         } else {
-            questions.forEach(
-                    question -> question.refuse(Reason.NOT_READY, "the node has too many calls pending, or has ended"));
+            questions.forEach(question ->
+                    question.refuse(Refusal.NODE_BUSY, "the node has too many calls pending, or has ended"));
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> {

@@ -10,16 +10,19 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Edit;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.log.NodeLoggers;
+import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
-import io.totemic.map.engine.ProxyMap;
 import io.totemic.protocol.QuorumLease;
-import io.totemic.queue.engine.ProxyQueue;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +50,6 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private static final Logger CLIENT = NodeLoggers.get("totemic.CLIENT");
     private static final int SESSIONS_MAX = 1_024;
     private static final int LOCKS_MAX = 16_384;
-    private static final int SLOTS_MAX = 16_384;
     private static final Duration TICK = Duration.ofMillis(50);
 
     /** How long a call waits for its state to be opened. */
@@ -55,9 +57,6 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     /** How long a node that leaves waits for its clients to move. Its lock tables also wait for their holders. */
     private static final long MOVED_WITHIN_NS = TimeUnit.SECONDS.toNanos(1);
-
-    /** Stands for the session of a write that has none. */
-    private static final long NO_SESSION = -1;
 
     private record Arrival(List<Question> questions, long atNs) {}
 
@@ -72,9 +71,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final States states;
     private final Watches watches;
     private final RunningCalls running = new RunningCalls();
-    private final MapRequests maps;
-    private final TopicRequests topics = new TopicRequests(running);
-    private final QueueRequests queues = new QueueRequests(running);
+    private final Map<StateKind, ClientRequests> types = new LinkedHashMap<>();
     private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
     private final List<Arrival> opening = new ArrayList<>();
     private Set<String> stalledGroups = Set.of();
@@ -102,9 +99,10 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         clock = SchedulerClock.of(context.getSystem());
         lease = node.quorum().lease().exceptionally(neverStarted -> null).toCompletableFuture();
         expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
-        states = new States(node, keeping);
+        StateTypes.ALL.forEach(type -> type.requests(clock).ifPresent(requests -> types.put(type.kind(), requests)));
+        states = new States(node, keeping, types);
         watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
-        maps = new MapRequests(clock, running);
+
         final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
         user = NodeServices.of(node).users().add(leave, leave);
     }
@@ -144,8 +142,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (isLeaving && (sessions.isEmpty() || clock.nowNs() - leavingSinceNs >= MOVED_WITHIN_NS)) {
             user.letGo();
         }
-        final boolean isIdle =
-                sessions.isEmpty() && opening.isEmpty() && running.isIdle() && maps.isIdle() && states.isIdle();
+        final boolean isIdle = sessions.isEmpty()
+                && opening.isEmpty()
+                && running.isIdle()
+                && types.values().stream().allMatch(ClientRequests::isIdle)
+                && states.isIdle();
         if (!isIdle && !timers.isTimerActive(TICK)) {
             timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
         }
@@ -157,9 +158,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         opening.removeIf(this::tryToMake);
         watches.onTick();
         running.onTick(nowNs);
-        maps.onTick(nowNs);
+        types.values().forEach(type -> type.onTick(nowNs));
         for (final ClientSession session : List.copyOf(sessions.values())) {
-            session.stopUselessConsumers(nowNs);
+
             review(session);
             if (session.hasRunOut(nowNs)) {
                 CLIENT.info(
@@ -178,15 +179,18 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private void review(final ClientSession session) {
         // A client whose replica is blocked here would wait for ever, and is better off on another node.
-        session.review(isServing() && !session.dependsOnAny(stalledGroups), isLeaving, clock.nowNs());
+        final boolean isBlocked = !stalledGroups.isEmpty()
+                && (session.dependsOnAny(stalledGroups)
+                        || types.values().stream().anyMatch(type -> type.dependsOnAny(session.ofTypes, stalledGroups)));
+        session.review(isServing() && !isBlocked, isLeaving, clock.nowNs());
     }
 
     private void end(final ClientSession session, final boolean isPlanned) {
         sessions.remove(session.id);
         // Before its locks pass on.
         running.cancelAllOf(session.id);
-        session.end(isPlanned);
-        session.maps.forEach(map -> maps.evict(map, session.number));
+        types.values().forEach(type -> type.onEnded(session.ofTypes, isPlanned));
+        session.end();
     }
 
     /** Makes all calls, or returns false while the state of one is being opened. So they keep their order. */
@@ -230,7 +234,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             if (question.call() instanceof Call.ToState call) {
                 obstacles
                         .computeIfAbsent(call.state(), states::obstacleOf)
-                        .ifPresent(why -> question.refuse(Reason.NOT_READY, call.state() + " does not serve: " + why));
+                        .ifPresent(why ->
+                                question.refuse(Refusal.STATE_NOT_SERVING, call.state() + " does not serve: " + why));
             }
         }
     }
@@ -251,79 +256,58 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && write.mayChange()
                 && write.session() != null
                 && sessions.get(write.session()).hasUntoldLoss()) {
-            question.refuse(Reason.NOT_READY, LockScope.LOST);
+            question.refuse(Refusal.LOCK_LOST, LockScope.LOST);
         } else if (isNewWork && isLeaving) {
-            question.refuse(Reason.NOT_READY, "the node is leaving");
+            question.refuse(Refusal.NODE_LEAVING, "the node is leaving");
         } else if (isNewWork && !isServing()) {
             question.refuse(Reason.NOT_QUORATE, "the node has no quorum");
         } else if (call instanceof Call.Acquire
                 && !expectsClients
                 && NodeServices.of(node).primaryRule().votes().size() == 1) {
             question.refuse(
-                    Reason.REFUSED,
+                    Refusal.CLIENTS_NOT_EXPECTED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
         }
     }
 
     private void make(final Question question, final long arrivedNs) {
         final ClientSession session = sessions.get(sessionOf(question.call()));
-        if (question.call() instanceof Call.ToMap call) {
-            states.map(call.map())
-                    .ifPresentOrElse(
-                            map -> {
-                                if (call instanceof Call.Write write
-                                        && write.changes().stream().anyMatch(Edit::ephemeral)) {
-                                    session.maps.removeIf(ProxyMap::isClosed);
-                                    session.maps.add(map);
-                                }
-                                maps.begin(question, map, session == null ? NO_SESSION : session.number, arrivedNs);
-                            },
-                            () -> states.refuseAbsent(question, call));
-        } else if (question.call() instanceof Call.ToTopic call) {
-            states.topic(call.topic())
-                    .ifPresentOrElse(
-                            topic -> topics.begin(question, topic, arrivedNs),
-                            () -> states.refuseAbsent(question, call));
-        } else if (question.call() instanceof Call.ToQueue call) {
-            states.queue(call.queue())
-                    .ifPresentOrElse(
-                            queue -> makeForQueue(question, queue, arrivedNs),
-                            () -> states.refuseAbsent(question, call));
-        } else if (session == null) {
-            openSession(question);
+        if (question.call() instanceof Call.ToState call) {
+            final var sender = session == null ? ClientRequests.Session.NONE : session.ofTypes;
+            final OpenState state = states.find(call.state()).orElse(null);
+            if (state == null) {
+                states.refuseAbsent(question, call);
+                return;
+            }
+            try {
+                running.add(question, types.get(call.state().kind()).make(call, state, sender), state, arrivedNs);
+            } catch (final NotDoneException unsendable) {
+                question.refuse(unsendable.reason(), unsendable.explanation());
+            }
+        } else if (question.call() instanceof Call.OpenSession call) {
+            openSession(question, Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION)));
         } else {
             makeInSession(question, session, arrivedNs);
         }
     }
 
-    private void makeForQueue(final Question question, final ProxyQueue queue, final long arrivedNs) {
-        if (question.call() instanceof Call.Consume call) {
-            final int freeSlots = SLOTS_MAX
-                    - sessions.values().stream().mapToInt(ClientSession::slots).sum();
-            question.answer(sessions.get(call.session()).onConsume(call, queue, freeSlots, clock.nowNs()));
-        } else {
-            queues.begin(question, queue, arrivedNs);
-        }
-    }
-
-    private void openSession(final Question question) {
-        if (sessions.size() + maps.evictions() >= SESSIONS_MAX) {
-            question.refuse(Reason.FULL, "the node has " + SESSIONS_MAX + " sessions: use one client in each process");
+    private void openSession(final Question question, final int version) {
+        final int ending =
+                types.values().stream().mapToInt(ClientRequests::endingSessions).sum();
+        if (sessions.size() + ending >= SESSIONS_MAX) {
+            question.refuse(
+                    Refusal.TOO_MANY_SESSIONS,
+                    "the node has " + SESSIONS_MAX + " sessions: use one client in each process");
             return;
         }
         // Random, so that no session of an earlier process or gateway is mistaken for this one.
         final UUID random = UUID.randomUUID();
         final String id = random.toString();
-        sessions.put(
-                id,
-                new ClientSession(
-                        id,
-                        random.getMostSignificantBits(),
-                        watches,
-                        () -> self.tell(new GatewaySignal.SessionChanged(id)),
-                        clock.nowNs()));
+        final var ofTypes = new ClientRequests.Session(
+                random.getMostSignificantBits(), () -> self.tell(new GatewaySignal.SessionChanged(id)));
+        sessions.put(id, new ClientSession(id, ofTypes, watches, clock.nowNs()));
         question.answer(new Answer.SessionOpened(
-                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis(), true));
+                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis(), version));
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {
@@ -336,15 +320,15 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             session.onRelease(question, release.id(), arrivedNs);
         } else if (call instanceof Call.Downgrade downgrade) {
             session.onDowngrade(question, downgrade.id(), arrivedNs);
-        } else if (call instanceof Call.Watch watch) {
-            final StateName map = StateName.Kind.MAP.named(watch.map());
-            question.answer(session.onWatch(
-                    new Watches.Watch(session, watch.id(), map, watch.key().bytes(), watch.prefix())));
-        } else if (call instanceof Call.WatchTopic watch) {
-            question.answer(
-                    session.onWatch(new Watches.Watch(session, watch.id(), StateName.Kind.TOPIC.named(watch.topic()))));
-        } else if (call instanceof Call.ToConsumer toConsumer) {
-            session.onConsumerCall(question, toConsumer, arrivedNs);
+        } else if (call instanceof Call.ToWatch watch) {
+            question.answer(session.onWatch(new Watches.Watch(
+                    session, watch.id(), watch.state(), watch.key().bytes(), watch.prefix())));
+        } else if (call instanceof Call.ToType toType) {
+            Optional.ofNullable(types.get(toType.kind()))
+                    .flatMap(type -> type.make(toType, session.ofTypes))
+                    .ifPresentOrElse(
+                            waiting -> session.onWaiting(question, waiting, arrivedNs),
+                            () -> question.refuse(Reason.REFUSED, "this node lacks the jar for this call"));
         } else if (call instanceof Call.Unwatch unwatch) {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());
@@ -357,12 +341,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private void acquire(
             final Question question, final Call.Acquire call, final ClientSession session, final long arrivedNs) {
         if (sessions.values().stream().mapToInt(ClientSession::locks).sum() >= LOCKS_MAX) {
-            question.refuse(Reason.FULL, "the clients of one node can hold or request at most " + LOCKS_MAX + " locks");
+            question.refuse(
+                    Refusal.TOO_MANY_LOCKS,
+                    "the clients of one node can hold or request at most " + LOCKS_MAX + " locks");
             return;
         }
         states.table(States.tableOf(call))
                 .ifPresentOrElse(
                         table -> session.onAcquire(question, call, table, arrivedNs),
-                        () -> question.refuse(Reason.NOT_READY, "the lock table is being opened"));
+                        () -> question.refuse(Refusal.STATE_NOT_SERVING, "the lock table is being opened"));
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.map.Reason;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +18,10 @@ record Question(Call call, CompletableFuture<Answer> answer) {
 
     void refuse(final Reason reason, final String explanation) {
         answer(new Answer.NotDone(reason, explanation));
+    }
+
+    void refuse(final Refusal code, final String explanation) {
+        answer(code.because(explanation));
     }
 
     boolean isAnswered() {

@@ -7,15 +7,16 @@ package io.totemic.gateway;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.OpenState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /** The calls of clients under way, with their deadlines. Part of the actor; answers come on any thread. */
 final class RunningCalls {
@@ -41,23 +42,25 @@ final class RunningCalls {
                         Limits.CALL_TIMEOUT_MAX.toMillis(), Objects.requireNonNullElse(call.timeoutMs(), TIMEOUT_MS))));
     }
 
-    /** Answers the question with the outcome, and cancels {@code interest} when its time is over. */
+    /** Answers the question with the outcome, and cancels its interest when its time is over. */
     void add(
             final Question question,
-            final CompletionStage<Answer> outcome,
-            final Future<?> interest,
-            final BooleanSupplier isClosed,
+            final ClientRequests.Running outcome,
+            final OpenState state,
             final long arrivedNs) {
         final Call.ToState call = (Call.ToState) question.call();
-        final Running added = new Running(question, call, interest, arrivedNs + timeoutNs(call));
+        final Running added = new Running(question, call, outcome.interest(), arrivedNs + timeoutNs(call));
         running.add(added);
-        outcome.whenComplete((answer, failure) -> {
+        outcome.answer().whenComplete((answer, failure) -> {
             if (failure == null) {
                 question.answer(answer);
             } else if (failure.getCause() instanceof NotDoneException notDone) {
                 // Another node may still have the state.
-                final boolean hasEnded = notDone.reason() == Reason.REFUSED && isClosed.getAsBoolean();
-                question.refuse(hasEnded ? Reason.NOT_READY : notDone.reason(), notDone.explanation());
+                final boolean hasEnded = notDone.reason() == Reason.REFUSED && state.isClosed();
+                question.answer(
+                        hasEnded
+                                ? Refusal.STATE_NOT_SERVING.because(notDone.explanation())
+                                : new Answer.NotDone(notDone.reason(), notDone.explanation()));
             } else {
                 added.giveUp();
             }

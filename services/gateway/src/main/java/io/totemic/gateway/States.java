@@ -6,24 +6,21 @@ package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockType;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.lock.engine.TableCalls;
-import io.totemic.map.MapStore;
-import io.totemic.map.Reason;
-import io.totemic.map.engine.ProxyMap;
-import io.totemic.queue.QueueStore;
-import io.totemic.queue.engine.ProxyQueue;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Followed;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
-import io.totemic.topic.TopicStore;
-import io.totemic.topic.engine.ProxyTopic;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,12 +38,17 @@ final class States {
 
     private final TotemicNode node;
     private final OpenStates open;
+    private final Map<StateKind, ClientRequests> types;
     private final Optional<Gateway.Keeping> keeping;
 
     /** The tables that a node has opened for its clients because it is no keeper. */
     private final Map<String, OwnTable> ownTables = new TreeMap<>();
 
-    States(final TotemicNode node, final Optional<Gateway.Keeping> keeping) {
+    States(
+            final TotemicNode node,
+            final Optional<Gateway.Keeping> keeping,
+            final Map<StateKind, ClientRequests> types) {
+        this.types = types;
         this.node = node;
         this.keeping = keeping;
         open = NodeServices.of(node).openStates();
@@ -56,45 +58,18 @@ final class States {
         return call.election() == null ? ProxyLock.DEFAULT_TABLE : Candidate.tableOf(call.election());
     }
 
-    Optional<ProxyMap> map(final String name) {
-        return open.find(MapStore.KIND.groupOf(name), OpenState.class).map(ProxyMap::of);
-    }
-
-    Optional<ProxyTopic> topic(final String name) {
-        return open.find(TopicStore.KIND.groupOf(name), ProxyTopic.class);
-    }
-
-    Optional<ProxyQueue> queue(final String name) {
-        return open.find(QueueStore.KIND.groupOf(name), ProxyQueue.class);
+    Optional<OpenState> find(final StateName state) {
+        return open.find(state.group(), OpenState.class);
     }
 
     /** Empty while the state is not open. */
     Optional<Followed> follow(final StateName state, final Runnable onChanged) {
-        return switch (state.kind()) {
-            case MAP -> map(state.name()).map(map -> Followed.of(map, onChanged));
-            case QUEUE -> throw new IllegalArgumentException("a queue has consumers, and no watches");
-            case TOPIC -> topic(state.name()).map(topic -> Followed.of(topic::isClosed, topic::follow, onChanged));
-        };
+        return find(state).flatMap(found -> types.get(state.kind()).follow(found, onChanged));
     }
 
-    private boolean isOpen(final StateName state) {
-        return switch (state.kind()) {
-            case MAP -> map(state.name()).isPresent();
-            case QUEUE -> queue(state.name()).isPresent();
-            case TOPIC -> topic(state.name()).isPresent();
-        };
-    }
-
-    /**
-     * Why an open state is given no calls now: they would end as unknown if it did not serve in time. A map says by
-     * itself whether it has sent a call.
-     */
+    /** Why an open state is given no calls now. */
     Optional<String> obstacleOf(final StateName state) {
-        return switch (state.kind()) {
-            case MAP -> Optional.empty();
-            case QUEUE -> queue(state.name()).flatMap(ProxyQueue::obstacle);
-            case TOPIC -> topic(state.name()).flatMap(ProxyTopic::obstacle);
-        };
+        return find(state).flatMap(OpenState::obstacle);
     }
 
     Optional<TableCalls> table(final String name) {
@@ -103,7 +78,7 @@ final class States {
 
     /** Returns whether the question need not wait: its state takes calls, or it has been refused. */
     boolean prepare(final Question question, final long nowNs) {
-        if (question.call() instanceof Call.ToState call && !isOpen(call.state())) {
+        if (question.call() instanceof Call.ToState call && find(call.state()).isEmpty()) {
             if (call.create() && keeping.isPresent() && hasRoomFor(question)) {
                 keep(call.state().group(), question);
             }
@@ -122,7 +97,7 @@ final class States {
     private boolean hasRoomFor(final Question question) {
         if (open.size() >= OPEN_MAX) {
             question.refuse(
-                    Reason.FULL,
+                    Refusal.TOO_MANY_STATES,
                     OPEN_MAX
                             + " states are open on this node, and clients may add no more:"
                             + " destroy maps, queues or topics that are not needed");
@@ -131,7 +106,7 @@ final class States {
     }
 
     private void keep(final String group, final Question question) {
-        keeping.orElseThrow().keep(group).ifPresent(why -> question.refuse(Reason.FULL, why));
+        keeping.orElseThrow().keep(group).ifPresent(why -> question.refuse(Refusal.TOO_MANY_STATES, why));
     }
 
     private void openTable(final String name, final Question question, final long nowNs) {
@@ -142,7 +117,7 @@ final class States {
         try {
             ownTables.put(name, new OwnTable(new LockType().open(node, name), nowNs));
         } catch (final IllegalStateException noRoom) {
-            question.refuse(Reason.FULL, noRoom.getMessage());
+            question.refuse(Refusal.TOO_MANY_STATES, noRoom.getMessage());
         }
     }
 
@@ -153,16 +128,16 @@ final class States {
                 registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
         if (keeping.isEmpty()) {
             question.refuse(
-                    Reason.NOT_READY,
+                    Refusal.STATE_NOT_OPEN,
                     call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
                             + call.state().kind().noun() + " in its application");
         } else if (call.create() || delay.isPresent()) {
             question.refuse(
-                    Reason.NOT_READY,
+                    Refusal.STATE_NOT_SERVING,
                     call.state() + " is being opened"
                             + delay.map(why -> ": " + why).orElse(""));
         } else {
-            question.refuse(Reason.REFUSED, call.state().absence());
+            question.refuse(Refusal.NO_SUCH_STATE, call.state().absence());
         }
     }
 

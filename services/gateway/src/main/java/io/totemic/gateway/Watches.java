@@ -6,6 +6,7 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.StateName;
 import io.totemic.map.data.Bytes;
+import io.totemic.spi.Followed;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -23,12 +24,7 @@ final class Watches {
     private static final long BYTES_MAX = 8L * 1024 * 1024;
     private static final int WATCH_BYTES = 400;
 
-    record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {
-        /** A watch of all changes. */
-        Watch(final ClientSession session, final long id, final StateName state) {
-            this(session, id, state, Bytes.of(new byte[0]), true);
-        }
-    }
+    record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {}
 
     private static final class OfState {
         private final Map<Bytes, Set<Watch>> byKey = new TreeMap<>();

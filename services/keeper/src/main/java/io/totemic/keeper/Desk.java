@@ -6,8 +6,11 @@ package io.totemic.keeper;
 
 import io.totemic.budget.BudgetUse;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.replicated.StateKind;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
@@ -15,12 +18,16 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 
 /** Takes the requests of clients on their threads, and holds them for the actor of the keeper. */
 final class Desk {
 
+    /** A state that the keeper has opened. */
+    record Kept(OpenState state, Keeping.Note note) {}
+
     private final NodeServices services;
-    private final Map<String, KeptType.Kept> open = new ConcurrentSkipListMap<>();
+    private final Map<String, Kept> open = new ConcurrentSkipListMap<>();
 
     /** A request stays until its state is open, so that it counts against the limit meanwhile. */
     private final SortedSet<String> requests = new TreeSet<>();
@@ -36,8 +43,8 @@ final class Desk {
         if (services.users().isLeaving() || services.users().hasEnded()) {
             return Optional.of(ServiceEnd.NODE_ENDED.explanation());
         }
-        final KeptType.Kept kept = open.get(group);
-        if (kept != null && !kept.isClosed().getAsBoolean()) {
+        final Kept kept = open.get(group);
+        if (kept != null && !kept.state().isClosed()) {
             kept.note().onUse();
             return Optional.empty();
         }
@@ -49,12 +56,14 @@ final class Desk {
     }
 
     private Optional<String> refusalOf(final String group) {
-        if (KeptType.of(group).isEmpty()) {
-            return Optional.of(
-                    "a keeper holds only states whose names begin with " + String.join(" or ", KeptType.prefixes()));
+        final StateType type = StateTypes.ofKept(group).orElse(null);
+        if (type == null) {
+            return Optional.of(StateTypes.ALL.stream()
+                    .map(each -> each.kind().prefix())
+                    .collect(Collectors.joining(" or ", "a keeper holds only states whose names begin with ", "")));
         }
         try {
-            new StateKind("", "group", "").checkedGroupOf(group);
+            type.kind().checkedGroupOf(type.kind().nameOf(group));
         } catch (final IllegalArgumentException wrong) {
             return Optional.of(wrong.getMessage());
         }
@@ -68,13 +77,11 @@ final class Desk {
                     + " maps and lock tables on this keeper: destroy some, or give the keepers a larger heap");
         }
         final BudgetUse use = services.budget().use();
-        return use.usedBytes() >= use.limitBytes() && !group.startsWith(KeptType.LOCKS)
-                ? Optional.of(use.refusal())
-                : Optional.empty();
+        return use.usedBytes() >= use.limitBytes() && type.holdsData() ? Optional.of(use.refusal()) : Optional.empty();
     }
 
     /** A live view of the open states, by their groups. */
-    Map<String, KeptType.Kept> open() {
+    Map<String, Kept> open() {
         return Collections.unmodifiableMap(open);
     }
 
@@ -82,12 +89,12 @@ final class Desk {
         return new TreeSet<>(requests);
     }
 
-    synchronized void onOpened(final String group, final KeptType.Kept kept) {
+    synchronized void onOpened(final String group, final Kept kept) {
         open.put(group, kept);
         requests.remove(group);
     }
 
-    synchronized KeptType.Kept remove(final String group) {
+    synchronized Kept remove(final String group) {
         return open.remove(group);
     }
 

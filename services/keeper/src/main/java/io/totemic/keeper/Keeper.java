@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Makes a node hold a replica of each map and lock table that another member of its ring opens, and of each that it has
- * on disk. The node must open none by itself. The keeper ends with its node.
+ * Makes a node hold a replica of each map, queue or the like that another member of its ring opens, and of each that
+ * it has on disk. The node must open none by itself. The keeper ends with its node.
  *
  * <p>Safe from any thread. Source: {@code docs/decisions/0111-keepers.md}.
  */
@@ -42,7 +42,7 @@ public final class Keeper {
      * Opens a state on behalf of a client, whereupon the other keepers follow. Does not wait: the state is open a
      * moment later. A map that nobody has is created as a durable one, even if it has just been destroyed.
      *
-     * @param group {@code totemic.map/NAME} or {@code totemic.locks/NAME}
+     * @param group such as {@code totemic.map/NAME}
      * @return why the keeper refuses; empty if it does not
      */
     public Optional<String> keep(final String group) {

@@ -7,6 +7,7 @@ package io.totemic.keeper;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.calls.SchedulerClock;
+import io.totemic.keeper.Desk.Kept;
 import io.totemic.keeper.core.Holdings;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.StateBudget;
@@ -16,6 +17,8 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.StateType;
+import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +44,6 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     /** Each attempt interrupts the other replicas for a round, so a replica that has failed is not opened at once. */
     private static final long REOPENED_AFTER_NS = Duration.ofSeconds(30).toNanos();
-
-    /** All clients use this table, and a table that is opened again grants nothing for the takeover delay. */
-    private static final String DEFAULT_TABLE = KeptType.LOCKS + "totemic.default";
 
     sealed interface Command {}
 
@@ -150,15 +150,14 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         return this;
     }
 
-    private void review(
-            final String group, final KeptType.Kept kept, final boolean isRequested, final boolean isServing) {
+    private void review(final String group, final Kept kept, final boolean isRequested, final boolean isServing) {
         final long nowNs = clock.nowNs();
-        if (!kept.isClosed().getAsBoolean()) {
+        if (!kept.state().isClosed()) {
             if (kept.note().isNew()) {
                 holdings.onNew(group);
             }
             final boolean isBlank = kept.note().isBlank();
-            if (kept.note().takeUse() || group.equals(DEFAULT_TABLE) || (isServing && !isBlank)) {
+            if (kept.note().takeUse() || StateTypes.isDefault(group) || (isServing && !isBlank)) {
                 holdings.onUsed(group, nowNs);
             } else if (!isBlank) {
                 holdings.onUnknownContent(group);
@@ -204,7 +203,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private Map<String, List<GroupMember>> othersIn(final Map<String, List<GroupMember>> directory) {
         final Map<String, List<GroupMember>> others = new TreeMap<>();
         directory.forEach((group, members) -> {
-            if (KeptType.of(group).isPresent()) {
+            if (StateTypes.ofKept(group).isPresent()) {
                 others.put(
                         group,
                         members.stream()
@@ -223,7 +222,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             return refusal;
         }
         try {
-            desk.onOpened(group, KeptType.of(group).orElseThrow().open(node, group, keeping.add(group)));
+            final StateType type = StateTypes.ofKept(group).orElseThrow();
+            final Keeping.Note note = keeping.add(group);
+            desk.onOpened(group, new Kept(type.keep(node, type.kind().nameOf(group)), note));
         } catch (final IllegalStateException | IllegalArgumentException refused) {
             keeping.remove(group);
             return Optional.of(refused.getMessage());
@@ -235,7 +236,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     private void close(final String group) {
         stoppedAtNs.remove(group);
-        desk.remove(group).close().run();
+        desk.remove(group).state().close();
         keeping.remove(group);
     }
 

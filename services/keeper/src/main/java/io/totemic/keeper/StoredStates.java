@@ -6,6 +6,7 @@ package io.totemic.keeper;
 
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.engine.core.StateLabel;
+import io.totemic.spi.StateTypes;
 import io.totemic.storage.RecordFiles;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ final class StoredStates {
             CompletionStage<Void> read = CompletableFuture.completedFuture(null);
             for (final String name : names) {
                 read = read.thenCompose(before -> groupOf(name, files)).thenAccept(found -> found.filter(
-                                group -> KeptType.of(group).isPresent())
+                                group -> StateTypes.ofKept(group).isPresent())
                         .ifPresentOrElse(
                                 groups::add,
                                 () -> REPLICA.warn(

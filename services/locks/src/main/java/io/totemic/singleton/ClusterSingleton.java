@@ -6,6 +6,7 @@ package io.totemic.singleton;
 
 import io.totemic.TotemicNode;
 import io.totemic.lock.DistributedLock;
+import io.totemic.lock.engine.LockType;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.function.Function;
@@ -94,6 +95,6 @@ public final class ClusterSingleton {
     }
 
     private static String groupOf(final String name) {
-        return "singleton/" + name;
+        return LockType.SINGLES.nameOf(LockType.SINGLETONS.groupOf(name));
     }
 }

@@ -10,13 +10,11 @@ import io.totemic.calls.ServiceEnd;
 import io.totemic.lock.engine.LockType;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.log.NodeLoggers;
-import io.totemic.spi.OpenState;
 import java.util.SortedSet;
-import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 
 /** What {@link Roles} shares with its actor. Safe from any thread. */
-final class OpenRoles implements OpenState {
+final class OpenRoles {
 
     static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the roles are closed");
     static final Logger LOG = NodeLoggers.get("totemic.LOCK");
@@ -43,15 +41,5 @@ final class OpenRoles implements OpenState {
         this.redundancy = redundancy;
         this.listener = listener;
         locks = new LockType().open(node, group);
-    }
-
-    @Override
-    public boolean isClosed() {
-        return calls.isRefusing();
-    }
-
-    @Override
-    public CompletionStage<?> whenStopped() {
-        return calls.whenStopped();
     }
 }

@@ -7,13 +7,15 @@ package io.totemic.roles;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ReplicaDispatcher;
-import io.totemic.inspection.Content;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.engine.LockQueues;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.roles.core.Queues;
 import io.totemic.roles.core.Seat;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -55,10 +57,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  *
  * <p>Safe from any thread.
  */
-public final class Roles implements AutoCloseable {
-
-    /** Prefix of the group in which the nodes plan, and of the name of their lock table. */
-    private static final String PREFIX = "totemic.roles/";
+public final class Roles implements AutoCloseable, OpenState {
 
     private static final int WORKLOADS_MAX = 10_000;
     private static final int NAME_LENGTH_MAX = 200;
@@ -143,7 +142,7 @@ public final class Roles implements AutoCloseable {
             final Redundancy redundancy,
             final Listener listener,
             final Executor executor) {
-        final String group = PREFIX + Objects.requireNonNull(name, "name");
+        final String group = LockEngine.TABLES.nameOf(RolesType.KIND.checkedGroupOf(name));
         final SortedSet<String> names = checked(workloads);
         Objects.requireNonNull(redundancy, "redundancy");
         final ListenerCalls calls = new ListenerCalls(group, Objects.requireNonNull(listener, "listener"), executor);
@@ -153,25 +152,24 @@ public final class Roles implements AutoCloseable {
                 throw new IllegalStateException(
                         "the roles " + name + " are open on this node already: close them first");
             }
-            return new Roles(states.open(group, false, () -> new OpenRoles(node, group, names, redundancy, calls)));
+            return states.open(group, false, () -> new Roles(new OpenRoles(node, group, names, redundancy, calls)));
         }
     }
 
-    private static Optional<OpenRoles> find(final OpenStates states, final String name) {
-        return states.find(PREFIX + name, OpenRoles.class);
+    private static Optional<Roles> find(final OpenStates states, final String name) {
+        return states.find(RolesType.PLANNING.groupOf(name), Roles.class);
     }
 
     /** What operators see of the roles of this name, given the locks of their table. A keeper has only the table. */
-    @InternalApi
-    public static SortedMap<String, Owners> inspect(
-            final OpenStates states, final String name, final Stream<Content.QueuedLock> locks) {
+    static SortedMap<String, Owners> inspect(
+            final OpenStates states, final String name, final Stream<LockQueues.QueuedLock> locks) {
         final Map<Seat, List<NodeId>> queues = new LinkedHashMap<>();
         locks.forEach(lock -> Seat.ofKey(lock.key())
                 .ifPresent(seat -> queues.put(
                         seat,
                         Stream.concat(lock.holders().stream(), lock.waiters().stream())
                                 .toList())));
-        return ownersOf(find(states, name).map(open -> open.workloads).orElseGet(TreeSet::new), queues);
+        return ownersOf(find(states, name).map(Roles::workloads).orElseGet(TreeSet::new), queues);
     }
 
     private static SortedSet<String> checked(final Collection<String> workloads) {
@@ -252,6 +250,7 @@ public final class Roles implements AutoCloseable {
     }
 
     /** Whether this was closed, or its node has left. */
+    @Override
     public boolean isClosed() {
         return open.calls.isRefusing();
     }
@@ -274,5 +273,11 @@ public final class Roles implements AutoCloseable {
             open.locks.close();
             return open.locks.whenStopped();
         });
+    }
+
+    @Override
+    @InternalApi
+    public CompletionStage<?> whenStopped() {
+        return open.calls.whenStopped();
     }
 }

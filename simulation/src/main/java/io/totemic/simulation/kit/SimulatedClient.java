@@ -161,7 +161,7 @@ public final class SimulatedClient {
         final Optional<Gateway> gateway = network.gatewayOf(node);
         if (gateway.isPresent()) {
             gateway.get()
-                    .call(parsed(() -> WireJson.decodeCalls(WireJson.encodeCalls(calls))))
+                    .call(parsed(() -> Gateway.CALLS.decodeCalls(WireJson.encodeCalls(calls))))
                     .thenAccept(answers -> network.at(virtualNs(), () -> {
                         // The actors of a crashed node still see their end, but nobody must hear of that.
                         if (network.gatewayOf(node).equals(gateway)) {

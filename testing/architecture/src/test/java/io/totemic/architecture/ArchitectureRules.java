@@ -15,9 +15,11 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.totemic.protocol.RareBranch;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +31,23 @@ import java.util.Set;
  */
 final class ArchitectureRules {
 
-    /** The root package itself. */
     private static final String API = "api";
+
+    /** The packages of the module api, below the root. The engine and the core of a type are in its own row. */
+    private static final List<String> API_PACKAGES = List.of(
+            "",
+            ".async",
+            ".budget",
+            ".payload",
+            ".lock",
+            ".map",
+            ".map.data",
+            ".queue",
+            ".queue.data",
+            ".topic",
+            ".topic.data",
+            ".replicated",
+            ".replicated.core");
 
     private static final List<String> EVERYWHERE = List.of("annotation", "log", "protocol");
 
@@ -48,6 +65,7 @@ final class ArchitectureRules {
             "node",
             "settings",
             "spi",
+            "async",
             "calls",
             "replicated",
             "map",
@@ -77,14 +95,12 @@ final class ArchitectureRules {
         final Map<String, List<String>> arrows = new LinkedHashMap<>();
         final List<String> ring = List.of("config", "membership", "totem");
         final List<String> protocols = with(ring, "quorum", "cpg");
-        final List<String> belowApi =
-                with(protocols, "budget", "calls", "inspection", "storage", "journal", "settings", "spi");
-        final List<String> upToApi = with(belowApi, API);
+        final List<String> upToApi =
+                with(protocols, API, "client", "memory", "calls", "storage", "journal", "settings", "spi");
         // A service knows the node by its API and by spi, and knows nothing of the ring below them.
-        final List<String> service = List.of("quorum", "budget", "calls", "inspection", "payload", "spi", API);
+        final List<String> service = List.of("quorum", "memory", "calls", "spi", "client", API);
         final List<String> all = with(
                 upToApi,
-                "payload",
                 "node",
                 "replicated",
                 "map",
@@ -95,7 +111,6 @@ final class ArchitectureRules {
                 "topic",
                 "roles",
                 "keeper",
-                "client",
                 "gateway");
         EVERYWHERE.forEach(layer -> arrows.put(layer, List.of()));
         arrows.put("config", List.of());
@@ -106,36 +121,31 @@ final class ArchitectureRules {
         arrows.put("cpg", ring);
         arrows.put("cmap", List.of());
         arrows.put("cfg", List.of());
-        arrows.put("budget", List.of());
-        arrows.put("calls", List.of("budget"));
-        arrows.put("inspection", List.of());
-        arrows.put("storage", with(ring, "quorum"));
+        arrows.put(API, protocols);
+        arrows.put("client", List.of(API));
+        arrows.put("memory", List.of(API));
+        arrows.put("calls", List.of(API, "memory"));
+        arrows.put("storage", with(ring, "quorum", "memory"));
         arrows.put("discovery", ring);
-        arrows.put("journal", with(ring, "budget"));
+        arrows.put("journal", with(ring, "memory"));
         arrows.put("settings", with(protocols, "aeron"));
-        arrows.put("spi", belowApi);
-        arrows.put(API, belowApi);
-        arrows.put("payload", List.of(API));
-        arrows.put("node", with(upToApi, "aeron", "discovery", "payload"));
+        arrows.put("spi", upToApi);
+        arrows.put("node", with(upToApi, "aeron", "discovery"));
         arrows.put("trace", upToApi);
         arrows.put("stream", service);
         arrows.put("supervision", service);
         arrows.put("members", with(service, "config"));
         arrows.put("replicated", with(service, "storage"));
         arrows.put("map", with(service, "replicated"));
-        // An election reads the name of its leader from the nodelist.
         arrows.put("lock", with(service, "replicated", "settings", "config"));
         arrows.put("singleton", with(service, "replicated", "lock"));
         arrows.put("roles", with(service, "replicated", "lock"));
-        // Queues and topics fail as maps do, and the names of those types are promised.
-        arrows.put("messaging", with(service, "replicated", "map"));
-        arrows.put("queue", with(service, "replicated", "map", "messaging"));
-        arrows.put("topic", with(service, "replicated", "map", "messaging"));
-        final List<String> types = List.of("replicated", "map", "lock", "messaging", "queue", "topic");
-        final List<String> aboveTypes = with(service, types.toArray(String[]::new));
-        arrows.put("keeper", with(aboveTypes, "storage"));
-        arrows.put("client", with(types, API, "calls", "payload"));
-        arrows.put("gateway", with(aboveTypes, "client"));
+        arrows.put("messaging", List.of(API));
+        arrows.put("queue", with(service, "replicated", "messaging"));
+        arrows.put("topic", with(service, "replicated", "messaging"));
+        // These two ask the descriptors of the types. Only locks belong to a session itself, as its leases.
+        arrows.put("keeper", with(service, "replicated", "storage"));
+        arrows.put("gateway", with(service, "lock"));
         arrows.put("embedded", all);
         arrows.put("coordination", with(service, "lock", "replicated", "config"));
         arrows.put("ipc", with(upToApi, "cmap", "cfg"));
@@ -163,21 +173,26 @@ final class ArchitectureRules {
             if (!other.equals(module)
                     && !EVERYWHERE.contains(other)
                     && !ARROWS.get(module).contains(other)) {
-                forbidden.add(packageOf(other));
+                forbidden.add(other);
             }
         }
 
         return noClasses()
-                .that()
-                .resideInAPackage(packageOf(module))
+                .that(areIn(List.of(module)))
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage(forbidden.toArray(String[]::new))
+                .dependOnClassesThat(areIn(forbidden))
                 .allowEmptyShould(true);
     }
 
-    private String packageOf(final String module) {
-        return module.equals(API) ? root : root + "." + module + "..";
+    private DescribedPredicate<JavaClass> areIn(final Collection<String> modules) {
+        return describe("are in " + modules, type -> {
+            final String name = type.getPackageName();
+            if (!name.startsWith(root)) {
+                return false;
+            }
+            final String below = name.substring(root.length());
+            return modules.contains(API_PACKAGES.contains(below) ? API : below.split("\\.", -1)[1]);
+        });
     }
 
     /**
@@ -185,7 +200,11 @@ final class ArchitectureRules {
      * clock, random numbers, I/O or threads.
      */
     ArchRule coresArePure() {
-        return classes().that().resideInAPackage(root + "..core..").should().onlyDependOnClassesThat(isPure());
+        return classes()
+                .that()
+                .resideInAnyPackage(root + "..core..", root + "..data")
+                .should()
+                .onlyDependOnClassesThat(isPure());
     }
 
     private DescribedPredicate<JavaClass> isPure() {
@@ -200,6 +219,7 @@ final class ArchitectureRules {
                         || name.startsWith(root + ".config")
                         // A plain value, which is in the API and cannot move.
                         || base.getFullName().equals(root + ".replicated.Place")
+                        || name.endsWith(".data")
                         || (name + ".").contains(".core.");
             }
             final boolean isPureJdk = PURE_PACKAGES.contains(name) && !IMPURE_TYPES.contains(base.getFullName());
@@ -230,7 +250,7 @@ final class ArchitectureRules {
     ArchRule coresReadNoClock() {
         return noClasses()
                 .that()
-                .resideInAPackage(root + "..core..")
+                .resideInAnyPackage(root + "..core..", root + "..data")
                 .should()
                 .accessTargetWhere(describe("reads a clock or draws lots", ArchitectureRules::isClockOrChance));
     }
@@ -282,7 +302,9 @@ final class ArchitectureRules {
     ArchRule urgentCodeQueuesItsLog() {
         return noClasses()
                 .that()
-                .resideInAnyPackage(URGENT.stream().map(this::packageOf).toArray(String[]::new))
+                .resideInAnyPackage(URGENT.stream()
+                        .map(module -> root + "." + module + "..")
+                        .toArray(String[]::new))
                 .should()
                 .dependOnClassesThat()
                 .haveFullyQualifiedName("org.slf4j.LoggerFactory")
@@ -325,10 +347,7 @@ final class ArchitectureRules {
 
     /** Each package belongs to a row of the table. */
     ArchRule everyPackageHasARow() {
-        return classes()
-                .should()
-                .resideInAnyPackage(
-                        ARROWS.keySet().stream().map(this::packageOf).toArray(String[]::new));
+        return classes().should(ArchCondition.from(areIn(ARROWS.keySet())));
     }
 
     /** No package depends on itself, however indirectly. */

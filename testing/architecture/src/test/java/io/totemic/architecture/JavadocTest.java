@@ -50,7 +50,7 @@ final class JavadocTest {
                 ToolProvider.findFirst("javadoc").orElseThrow().run(out, out, arguments.toArray(String[]::new));
 
         assertThat(status).as(output.toString()).isZero();
-        assertThat(site.resolve("io/totemic/map/ReplicatedMap.html")).content().contains("putIfAbsent");
-        assertThat(site.resolve("io/totemic/replicated/ReplicaClient.html")).doesNotExist();
+        assertThat(site.resolve("io/totemic/map/SharedMap.html")).content().contains("putIfAbsent");
+        assertThat(site.resolve("io/totemic/replicated/ReplicaEngine.html")).doesNotExist();
     }
 }

@@ -129,7 +129,12 @@ final class PublicApi {
     }
 
     private static Stream<Member> members(final Class<?> type) {
-        return Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
+        // What a class inherits from an internal one, it promises itself.
+        final boolean hasInternalBase = type.getSuperclass() != null && isInternal(type.getSuperclass());
+        final Member[] inherited = Arrays.stream(type.getMethods())
+                .filter(method -> hasInternalBase && method.getDeclaringClass() == type.getSuperclass())
+                .toArray(Member[]::new);
+        return Stream.of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields(), inherited)
                 .flatMap(Arrays::stream)
                 .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic())
                 .filter(member -> !((AnnotatedElement) member).isAnnotationPresent(InternalApi.class))
@@ -142,6 +147,7 @@ final class PublicApi {
         return member instanceof Method method
                 && (Stream.concat(Stream.of(Object.class), Arrays.stream(owner.getInterfaces()))
                                 .filter(PublicApi::isPublic)
+                                .filter(supertype -> !isInternal(supertype))
                                 .filter(supertype -> !SHARED_WITH_CLIENTS.contains(supertype.getSimpleName()))
                                 .flatMap(supertype -> Arrays.stream(supertype.getMethods()))
                                 .anyMatch(inherited -> inherited.getName().equals(method.getName())
@@ -159,7 +165,7 @@ final class PublicApi {
         });
         if (type.isSealed()) {
             Arrays.stream(type.getPermittedSubclasses())
-                    .filter(PublicApi::isPublic)
+                    .filter(each -> isPublic(each) && !isInternal(each))
                     .forEach(each -> collect(each, type.getName(), found));
         }
         return found;

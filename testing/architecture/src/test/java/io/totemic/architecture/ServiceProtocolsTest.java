@@ -26,11 +26,11 @@ final class ServiceProtocolsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        map        | ReplicatedMap$Command          | MapActor
-        lock       | LockTable$Command              | LockTableActor
-        lock       | DistributedLock$Command        | LockActor
+        map        | ReplicatedMap$Command          | engine.MapActor
+        lock       | LockTable$Command              | engine.LockTableActor
+        lock       | DistributedLock$Command        | engine.LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
-        queue      | QueueSignal                    | QueueActor
+        queue      | engine.QueueSignal             | engine.QueueActor
         roles      | RolesSignal                    | RolesActor Participation
         gateway    | GatewaySignal                  | GatewayActor
         keeper     | KeeperActor$Command            | KeeperActor
@@ -48,8 +48,8 @@ final class ServiceProtocolsTest {
         ipc        | QuorumConnection$News          | QuorumConnection
         ipc        | VotequorumConnection$News      | VotequorumConnection
         ipc        | ClientConnection$Turn          | ClientConnection
-        replicated | ReplicatedStateMachine$Command | StartingReplica ReplicaActor Admission Audience Eraser \
-        RepeatingActor
+        replicated | ReplicatedStateMachine$Command | engine.StartingReplica engine.ReplicaActor engine.Admission \
+        engine.Audience engine.Eraser engine.RepeatingActor
         """)
     void shouldHandleEachMessage(final String service, final String protocol, final String handlers) {
         assertThat(unhandled(service, protocol, handlers)).isEmpty();
@@ -58,7 +58,10 @@ final class ServiceProtocolsTest {
     /** A starting replica tests for some messages only to postpone them, and some are only for its client's actor. */
     @Test
     void shouldHandleAllButTheMessagesOfTheStartInARunningReplica() {
-        assertThat(unhandled("replicated", "ReplicatedStateMachine$Command", "ReplicaActor Admission Audience Eraser"))
+        assertThat(unhandled(
+                        "replicated",
+                        "ReplicatedStateMachine$Command",
+                        "engine.ReplicaActor engine.Admission engine.Audience engine.Eraser"))
                 .containsExactlyInAnyOrder(
                         "FileRead",
                         "FileDue",
@@ -87,6 +90,15 @@ final class ServiceProtocolsTest {
     }
 
     private static Stream<Class<?>> messagesOf(final Class<?> type) {
+        if (type.getSimpleName().equals("Internal")) {
+            // The API leaves this interface open for its engine, which is in another jar.
+            final Set<JavaClass> signals = new ClassFileImporter()
+                    .importPackages(type.getPackageName())
+                    .get(type)
+                    .getSubclasses();
+            assertThat(signals).hasSize(1);
+            return messagesOf(signals.iterator().next().reflect());
+        }
         assertThat(type.isSealed() || !type.isInterface())
                 .as("%s is sealed", type)
                 .isTrue();

@@ -7,6 +7,7 @@ package io.totemic.fuzz;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.WireJson;
+import io.totemic.gateway.Gateway;
 import io.totemic.replicated.Place;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -18,12 +19,13 @@ final class ClientCallsTarget implements FuzzTarget {
     public boolean decode(final byte[] input) throws IOException {
         final List<Call> calls;
         try {
-            calls = WireJson.decodeCalls(input);
+            calls = Gateway.CALLS.decodeCalls(input);
         } catch (final IOException refused) {
             return false;
         }
         Expect.that(
-                WireJson.decodeCalls(WireJson.encodeCalls(calls)).equals(calls), "what is written again is the same");
+                Gateway.CALLS.decodeCalls(WireJson.encodeCalls(calls)).equals(calls),
+                "what is written again is the same");
         for (final Call call : calls) {
             if (call instanceof Call.Write write) {
                 write.changes()

@@ -6,7 +6,6 @@ package io.totemic.lock.engine;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
-import io.totemic.inspection.Content;
 import io.totemic.lock.core.LockEffect.Request;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.core.Owner;
@@ -16,6 +15,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.spi.Content;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -108,14 +108,13 @@ final class LockMachine implements GrantingMachine, InspectableMachine<LockState
         final List<NodeId> nodes =
                 state.queue().stream().map(owner -> owner.replica().node()).toList();
         final int holders = Math.min(1, nodes.size());
-        final Content.QueuedLock lock = new Content.QueuedLock(
+        final LockQueues.QueuedLock lock = new LockQueues.QueuedLock(
                 "",
                 false,
                 state.token().toSortableString(),
                 nodes.subList(0, holders),
                 nodes.subList(holders, nodes.size()),
                 times.of(state.token()));
-        return new Content.LockQueues(
-                state, holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
+        return new LockQueues(state, holders, from -> holders > 0 && from.isEmpty() ? Stream.of(lock) : Stream.empty());
     }
 }

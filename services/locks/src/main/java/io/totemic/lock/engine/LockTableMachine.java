@@ -6,7 +6,6 @@ package io.totemic.lock.engine;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
-import io.totemic.inspection.Content;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableCodec;
 import io.totemic.lock.core.TableState;
@@ -18,6 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.spi.Content;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +27,9 @@ import java.util.SortedSet;
 /** The replicated state machine of a lock table, with its codecs. */
 final class LockTableMachine
         implements GrantingMachine, InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
+
+    private static final Footprint.WhenFull WHEN_FULL =
+            new Footprint.WhenFull(false, true, "new requests are refused: release locks, or use more tables");
 
     /** What a replica can request. */
     enum Kind {
@@ -151,19 +154,17 @@ final class LockTableMachine
 
     @Override
     public Content contentOf(final TableState state) {
-        return new Content.LockQueues(
-                state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+        return new LockQueues(state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
     }
 
     @Override
     public Footprint footprintOf(final TableState state) {
-        return new Footprint(
-                Footprint.Kind.LOCKS, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
+        return new Footprint(WHEN_FULL, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
     }
 
-    private Content.QueuedLock describe(final TableState state, final String key) {
+    private LockQueues.QueuedLock describe(final TableState state, final String key) {
         final Place token = state.token(key);
-        return new Content.QueuedLock(
+        return new LockQueues.QueuedLock(
                 key,
                 state.isShared(key),
                 token.toSortableString(),

@@ -6,21 +6,27 @@ package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.StateType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Lock tables, as the rest of a node knows them. */
-public final class LockType implements LockEngine {
+public final class LockType implements StateType, LockEngine {
 
     /** The locks of {@link DistributedLock}, of which each has a group of its own. */
     public static final StateKind SINGLES = StateKind.of("lock");
+
+    public static final StateKind SINGLETONS = new StateKind("singleton", "singleton", SINGLES.groupOf("singleton/"));
 
     @Override
     public Behavior<LockTable.Command> table(
@@ -51,5 +57,31 @@ public final class LockType implements LockEngine {
     /** Stops the lock of this node, but not before this actor has stopped. */
     public static DistributedLock.Command stopAfter(final Optional<ActorRef<?>> user) {
         return new LockSignal.StopAfter(user);
+    }
+
+    @Override
+    public StateKind kind() {
+        return TABLES;
+    }
+
+    @Override
+    public OpenState keep(final TotemicNode node, final String name) {
+        return open(node, name);
+    }
+
+    @Override
+    public List<StateKind> otherKinds() {
+        return List.of(Candidate.ELECTIONS, SINGLES, SINGLETONS);
+    }
+
+    @Override
+    public boolean holdsData() {
+        return false;
+    }
+
+    /** A table that is opened again grants nothing for the takeover delay. */
+    @Override
+    public boolean isDefault(final String group) {
+        return group.equals(TABLES.groupOf(ProxyLock.DEFAULT_TABLE));
     }
 }

@@ -14,6 +14,9 @@ import io.totemic.memory.StateLimit;
 
 /** The size of a map, and its {@link StateLimit}. */
 final class MapLimit {
+
+    private static final Footprint.WhenFull WHEN_FULL = new Footprint.WhenFull(
+            false, false, "writes that make it grow are refused: remove entries, or raise MapSettings.withLimitBytes");
     private final StateLimit limit;
     private boolean isChecked;
 
@@ -29,7 +32,7 @@ final class MapLimit {
     /** The size of the map in this state. */
     Footprint footprintOf(final MapState state) {
         return new Footprint(
-                Footprint.Kind.MAP,
+                WHEN_FULL,
                 heapBytesOf(state),
                 state.bytes(),
                 limit.ownBytes(),

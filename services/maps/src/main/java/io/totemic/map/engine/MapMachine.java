@@ -4,7 +4,6 @@
  */
 package io.totemic.map.engine;
 
-import io.totemic.inspection.Content;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
 import io.totemic.map.data.Bytes;
@@ -16,15 +15,19 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.InspectableMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
+import io.totemic.spi.Content;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** {@link MapState} as a replicated state machine. */
 final class MapMachine
         implements InspectableMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
+    static final String ENTRIES = "entries";
+
     private final MapState initial;
     private final Function<MapState, Footprint> sizes;
     private final Function<Bytes, ?> keys;
@@ -95,16 +98,10 @@ final class MapMachine
 
     @Override
     public Content contentOf(final MapState state) {
-        return new Content.Entries(
-                state.entries().size(),
-                state.bytes(),
-                from ->
-                        state
-                                .entries()
-                                .tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1)))
-                                .entrySet()
-                                .stream()
-                                .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick())));
+        final Function<String, Stream<Content.Row>> rows = from ->
+                state.entries().tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1))).entrySet().stream()
+                        .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick()));
+        return new Content.Lists(state.entries().size(), state.bytes(), Map.of(), Map.of(ENTRIES, rows));
     }
 
     @Override
@@ -112,14 +109,15 @@ final class MapMachine
         return sizes.apply(state);
     }
 
-    private Content.MapEntry describe(final Bytes key, final Stored stored, final long tick) {
-        return new Content.MapEntry(
-                new String(key.content(), StandardCharsets.ISO_8859_1),
-                () -> keys.apply(key),
-                () -> values.apply(stored),
+    private Content.Row describe(final Bytes key, final Stored stored, final long tick) {
+        final Function<Content.Display, EntryView> view = display -> new EntryView(
+                display.text().apply(() -> keys.apply(key)),
+                display.text().apply(() -> values.apply(stored)),
                 stored.value().length(),
                 stored.version().toSortableString(),
-                stored.endsAtTick() == Stored.NEVER ? Optional.empty() : Optional.of(stored.endsAtTick() - tick - 1),
-                Optional.ofNullable(stored.owner()).map(GroupMember::node));
+                stored.endsAtTick() == Stored.NEVER ? null : stored.endsAtTick() - tick - 1,
+                stored.owner() == null ? null : stored.owner().node().unsigned(),
+                display.isCurrent());
+        return new Content.Row(new String(key.content(), StandardCharsets.ISO_8859_1), view);
     }
 }

@@ -4,26 +4,34 @@
  */
 package io.totemic.map.engine;
 
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.async.HeldLocks;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.WholeSteps;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
+import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.StateType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Maps, as the rest of a node knows them. */
-public final class MapType implements MapEngine {
+public final class MapType implements StateType, MapEngine {
 
     @Override
-    public <K, V> LocalStore<K, V> open(final TotemicNode node, final String name, final Choices<K, V> choices) {
+    public <K, V> MapCalls<K, V> open(final TotemicNode node, final String name, final Choices<K, V> choices) {
         final String group = MapStore.KIND.checkedGroupOf(name);
         final NodeServices services = NodeServices.of(node);
         return services.openStates().open(group, choices.replication().isDurable(), () -> {
@@ -54,5 +62,27 @@ public final class MapType implements MapEngine {
 
     private static Optional<HeldLocks> locksOf(final TotemicNode node) {
         return Optional.of(NodeServices.of(node).resources().heldLocks());
+    }
+
+    @Override
+    public StateKind kind() {
+        return MapStore.KIND;
+    }
+
+    /** The replica can store the map. Whether it does is decided by the applications that have it open. */
+    @Override
+    public OpenState keep(final TotemicNode node, final String name) {
+        final var any = MapSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES).durable();
+        return open(node, name, any.on(node));
+    }
+
+    @Override
+    public List<String> lists() {
+        return List.of(MapMachine.ENTRIES);
+    }
+
+    @Override
+    public Optional<ClientRequests> requests(final SchedulerClock clock) {
+        return Optional.of(new MapRequests(clock));
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.map.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.Reason;
@@ -13,7 +12,6 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
-import io.totemic.spi.OpenState;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
@@ -22,10 +20,9 @@ import java.util.concurrent.CompletionStage;
  * A map that is open on this node, as bytes, for the clients that the node acts for. Futures complete on the actor of
  * the map. The caller bounds its calls, and ends one early by cancelling its {@code interest}. Safe from any thread.
  */
-@InternalApi
-public final class ProxyMap {
+final class ProxyMap {
     /** The map at one place in the order. */
-    public record Moment(MapContent state, Place place) {}
+    record Moment(MapContent state, Place place) {}
 
     private final MapCalls<?, ?> calls;
 
@@ -39,22 +36,17 @@ public final class ProxyMap {
         this.calls = calls;
     }
 
-    /** The map of a state that is open under the name of a map. */
-    public static ProxyMap of(final OpenState state) {
-        return ((MapCalls<?, ?>) state).proxy;
-    }
-
-    public boolean isClosed() {
-        return calls.pending().isRefusing();
+    boolean isClosed() {
+        return calls.isClosed();
     }
 
     /** The entries as this node knows them, which may be out of date. */
-    public MapContent local() {
+    MapContent local() {
         return calls.latest().state();
     }
 
     /** A read that follows all earlier writes of this node. */
-    public CompletionStage<Moment> read(final Reply<?> interest) {
+    CompletionStage<Moment> read(final Reply<?> interest) {
         return read(calls, interest);
     }
 
@@ -68,7 +60,7 @@ public final class ProxyMap {
         return new Moment(map.state(), map.place());
     }
 
-    public CompletionStage<MapResult> write(final EncodedWrites writes, final Reply<?> interest) {
+    CompletionStage<MapResult> write(final EncodedWrites writes, final Reply<?> interest) {
         return calls.pending().callBlockingWithoutLimit(MapCalls.fallback(Reason.UNKNOWN), call -> calls.actor()
                 .tell(new MapSignal.CallWrite<>(
                         () -> writes,
@@ -78,20 +70,20 @@ public final class ProxyMap {
                         outcome -> call.answer(outcome::orThrow))));
     }
 
-    public CompletionStage<?> destroy(final Reply<?> interest) {
+    CompletionStage<?> destroy(final Reply<?> interest) {
         final Reply<?> destroyed = calls.destroy();
         interest.onAbandoned(() -> destroyed.cancel(false));
         return destroyed;
     }
 
     /** Removes ephemeral entries of a session that has ended. Repeat this until it completes with true. */
-    public CompletionStage<Boolean> evict(final long session) {
+    CompletionStage<Boolean> evict(final long session) {
         return calls.pending().callBlockingWithoutLimit((cause, explanation) -> true, call -> calls.actor()
                 .tell(new MapSignal.Evict<>(session, isDone -> call.answer(() -> isDone))));
     }
 
     /** Runs {@code onChanged} after the next change, and again after each change that follows {@link #takeChanges}. */
-    public synchronized void follow(final Runnable onChanged) {
+    synchronized void follow(final Runnable onChanged) {
         unfollow();
         calls.follow(map -> {
             if (note(map)) {
@@ -100,7 +92,7 @@ public final class ProxyMap {
         });
     }
 
-    public synchronized void unfollow() {
+    synchronized void unfollow() {
         calls.follow(map -> {});
         taken = null;
         shown = null;
@@ -116,7 +108,7 @@ public final class ProxyMap {
     }
 
     /** The keys that have changed since the last call; empty if any may have. */
-    public synchronized Optional<SortedSet<Bytes>> takeChanges() {
+    synchronized Optional<SortedSet<Bytes>> takeChanges() {
         final Optional<SortedSet<Bytes>> keys = taken == null ? Optional.empty() : shown.changedSince(taken);
         taken = shown;
         isAnnounced = false;

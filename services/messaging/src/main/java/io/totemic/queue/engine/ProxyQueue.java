@@ -67,7 +67,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
     /** Keeps at most one {@code Review} in the mailbox, and none before the actor exists. */
     private final AtomicBoolean isReviewDue = new AtomicBoolean(true);
 
-    ProxyQueue(final TotemicNode node, final String group, final QueueEngine.Choices settings) {
+    ProxyQueue(final TotemicNode node, final String group, final QueueEngine.Choices<?> settings) {
         final NodeServices services = NodeServices.of(node);
         machine = new QueueMachine(
                 new StateLimit(

@@ -5,7 +5,6 @@
 package io.totemic.queue.engine;
 
 import io.totemic.PayloadCodec;
-import io.totemic.inspection.Content;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateLimit;
 import io.totemic.protocol.group.GroupMember;
@@ -23,15 +22,24 @@ import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.InspectableMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
-import java.util.Optional;
+import io.totemic.spi.Content;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** {@link QueueState} as a replicated state machine. {@code values} decodes jobs for operators. */
 record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         implements GrantingMachine,
                 InspectableMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {
+
+    private static final Footprint.WhenFull WHEN_FULL = new Footprint.WhenFull(
+            false,
+            false,
+            "new jobs are refused: add consumers, cancel dead jobs, or raise QueueSettings.withLimitBytes");
 
     @Override
     public QueueState initialState() {
@@ -82,7 +90,7 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
     public Footprint footprintOf(final QueueState state) {
         final JobTable jobs = state.jobs();
         return new Footprint(
-                Footprint.Kind.QUEUE,
+                WHEN_FULL,
                 jobs.bytes() + uncountedBytes(state),
                 jobs.bytes(),
                 limit.ownBytes(),
@@ -104,18 +112,33 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
     public Content contentOf(final QueueState state) {
         final JobTable jobs = state.jobs();
         final JobCounts counts = countsOf(jobs);
-        return new Content.Jobs(
-                counts.waiting(),
-                counts.ready(),
-                counts.claimed(),
-                counts.dead(),
-                state.consumers().byId().size(),
-                jobs.bytes(),
-                from -> jobs.byId().tailMap(from).values().stream().map(this::describe),
-                from -> jobs.from(Phase.DEAD, 0, from).stream().map(this::describe));
+        final Map<String, Long> named = new LinkedHashMap<>();
+        named.put("waiting", (long) counts.waiting());
+        named.put("ready", (long) counts.ready());
+        named.put("claimed", (long) counts.claimed());
+        named.put("dead", (long) counts.dead());
+        named.put("consumers", (long) state.consumers().byId().size());
+        final Map<String, Function<String, Stream<Content.Row>>> lists = Map.of(
+                QueueType.JOBS,
+                        from -> jobs.byId().tailMap(from).values().stream().map(this::describe),
+                QueueType.DEAD_JOBS,
+                        from -> jobs.from(Phase.DEAD, 0, from).stream().map(this::describe));
+        return new Content.Lists(jobs.byId().size(), jobs.bytes(), named, lists);
     }
 
-    private Content.QueuedJob describe(final StoredJob job) {
+    record JobView(
+            String id,
+            String state,
+            String value,
+            int valueBytes,
+            int attempts,
+            long dueMs,
+            String error,
+            String schedule,
+            Long holder,
+            boolean isCurrent) {}
+
+    private Content.Row describe(final StoredJob job) {
         final String state =
                 switch (job.phase()) {
                     case DELAYED, TIMED, STARTING, UNPLANNED -> "waiting";
@@ -123,16 +146,19 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
                     case CLAIMED -> "claimed";
                     case DEAD -> "dead";
                 };
-        return new Content.QueuedJob(
+        final Function<Content.Display, JobView> view = display -> new JobView(
                 job.id(),
                 state,
-                () -> values.decode(job.value().content().clone()),
+                display.text().apply(() -> values.decode(job.value().content().clone())),
                 job.value().length(),
                 job.attempts(),
                 job.dueMs(),
                 job.error(),
-                Optional.ofNullable(job.repetition()).map(StoredJob.Repetition::schedule),
-                Optional.ofNullable(job.holder())
-                        .map(holder -> holder.consumer().replica().node()));
+                job.repetition() == null ? null : job.repetition().schedule(),
+                job.holder() == null
+                        ? null
+                        : job.holder().consumer().replica().node().unsigned(),
+                display.isCurrent());
+        return new Content.Row(job.id(), view);
     }
 }

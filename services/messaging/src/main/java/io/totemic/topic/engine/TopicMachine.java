@@ -5,7 +5,6 @@
 package io.totemic.topic.engine;
 
 import io.totemic.PayloadCodec;
-import io.totemic.inspection.Content;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.group.GroupMember;
@@ -13,18 +12,25 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.InspectableMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
+import io.totemic.spi.Content;
 import io.totemic.topic.core.EventLog;
 import io.totemic.topic.core.TopicCommand;
 import io.totemic.topic.core.TopicResult;
 import io.totemic.topic.core.TopicState;
 import io.totemic.topic.data.StoredEvent;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** {@link TopicState} as a replicated state machine. */
 final class TopicMachine
         implements InspectableMachine<TopicState, TopicCommand, TopicResult>,
                 TimedMachine<TopicState, TopicCommand, TopicResult> {
+
+    private static final Footprint.WhenFull WHEN_FULL =
+            new Footprint.WhenFull(true, false, "the oldest events are removed");
     private final StateBudget budget;
     private final PayloadCodec<?> values;
 
@@ -75,7 +81,7 @@ final class TopicMachine
     public Footprint footprintOf(final TopicState state) {
         final EventLog log = state.log();
         return new Footprint(
-                Footprint.Kind.TOPIC,
+                WHEN_FULL,
                 log.bytes() + budget.bytesOf(log.padding()),
                 log.bytes(),
                 state.retention().bytes(),
@@ -85,13 +91,12 @@ final class TopicMachine
     @Override
     public Content contentOf(final TopicState state) {
         final EventLog log = state.log();
-        return new Content.Events(
-                log.events().size(),
-                log.bytes(),
-                log.removed(),
+        final Function<String, Stream<Content.Row>> rows =
                 from -> log.events().tailMap(atOrBefore(from)).values().stream()
                         .map(this::describe)
-                        .dropWhile(event -> event.position().compareTo(from) < 0));
+                        .dropWhile(event -> event.position().compareTo(from) < 0);
+        return new Content.Lists(
+                log.events().size(), log.bytes(), Map.of("removed", log.removed()), Map.of(TopicType.EVENTS, rows));
     }
 
     /** An operator may name any text as a position. */
@@ -102,11 +107,16 @@ final class TopicMachine
                 : Place.NONE;
     }
 
-    private Content.RetainedEvent describe(final StoredEvent event) {
-        return new Content.RetainedEvent(
-                event.place().toSortableString(),
+    record TopicEventView(String place, String key, String value, int valueBytes, boolean isCurrent) {}
+
+    private Content.Row describe(final StoredEvent event) {
+        final String place = event.place().toSortableString();
+        final Function<Content.Display, TopicEventView> view = display -> new TopicEventView(
+                place,
                 StoredEvent.textOf(event.key()),
-                () -> values.decode(event.value().content().clone()),
-                event.value().length());
+                display.text().apply(() -> values.decode(event.value().content().clone())),
+                event.value().length(),
+                display.isCurrent());
+        return new Content.Row(place, view);
     }
 }

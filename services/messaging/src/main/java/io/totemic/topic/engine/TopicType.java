@@ -4,22 +4,63 @@
  */
 package io.totemic.topic.engine;
 
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
+import io.totemic.calls.SchedulerClock;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
+import io.totemic.spi.StateType;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicEngine;
+import io.totemic.topic.TopicSettings;
 import io.totemic.topic.TopicStore;
+import java.util.List;
+import java.util.Optional;
 
 /** Topics, as the rest of a node knows them. */
-public final class TopicType implements TopicEngine {
+public final class TopicType implements StateType, TopicEngine {
+
+    static final String EVENTS = "topic-events";
 
     @Override
     public <T> ReplicatedTopic<T> open(final TotemicNode node, final String name, final Choices<T> choices) {
+        final ProxyTopic replica = replicaOf(node, name, choices);
+        return new ReplicatedTopic<>(name, replica, choices.codec(), replica.whenStopped());
+    }
+
+    private static ProxyTopic replicaOf(final TotemicNode node, final String name, final Choices<?> choices) {
         final String group = TopicStore.KIND.checkedGroupOf(name);
         final OpenStates states = NodeServices.of(node).openStates();
-        final ProxyTopic replica =
-                states.open(group, choices.replication().isDurable(), () -> new ProxyTopic(node, group, choices));
-        return new ReplicatedTopic<>(name, replica, choices.codec(), replica.whenStopped());
+        return states.open(group, choices.replication().isDurable(), () -> new ProxyTopic(node, group, choices));
+    }
+
+    @Override
+    public StateKind kind() {
+        return TopicStore.KIND;
+    }
+
+    /** Settings without a bound leave the retention to the applications. */
+    @Override
+    public OpenState keep(final TotemicNode node, final String name) {
+        return replicaOf(
+                node, name, TopicSettings.of(PayloadCodec.BYTES).durable().on(node));
+    }
+
+    @Override
+    public List<String> lists() {
+        return List.of(EVENTS);
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return List.of(new Metric("topic_removed_events", true, "Events that a topic no longer retains.", "removed"));
+    }
+
+    @Override
+    public Optional<ClientRequests> requests(final SchedulerClock clock) {
+        return Optional.of(new TopicRequests());
     }
 }

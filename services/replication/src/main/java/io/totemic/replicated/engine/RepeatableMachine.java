@@ -6,12 +6,12 @@ package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
-import io.totemic.inspection.Content;
 import io.totemic.memory.Footprint;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
+import io.totemic.spi.Content;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

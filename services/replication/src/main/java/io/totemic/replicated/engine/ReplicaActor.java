@@ -483,7 +483,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final Footprint size = share.update(
                 local.state(), isServing, resources.kept().isEmpty() || (isServing && core.hasOnlyKeepers()));
         if (resources.kept().isPresent()) {
-            final boolean hasNoLocks = isServing && size.kind() == Footprint.Kind.LOCKS && size.entries() == 0;
+            final boolean hasNoLocks = isServing && size.whenFull().hasReserve() && size.entries() == 0;
             resources.kept().get().onContent(core.isNew(), hasNoLocks);
         }
     }

@@ -6,10 +6,11 @@ package io.totemic.simulation.histories;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
-import io.totemic.inspection.Content;
 import io.totemic.keeper.Keeper;
+import io.totemic.map.engine.EntryView;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.spi.Content;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Map;
@@ -35,21 +36,24 @@ final class KeeperNode {
 
     /** The revision of each entry of this map, by its encoded key; empty unless the replica on the node serves. */
     static Optional<Map<String, String>> revisionsOn(final TotemicNode node, final String map) {
-        return served(node, map).map(entries -> entries.from()
+        return served(node, map).map(entries -> entries.lists()
+                .get("entries")
                 .apply("")
-                .collect(Collectors.toMap(Content.MapEntry::position, Content.MapEntry::revision)));
+                .collect(Collectors.toMap(
+                        Content.Row::position,
+                        row -> ((EntryView) row.view().apply(new Content.Display(undecoded -> "", true))).revision())));
     }
 
     static boolean serves(final TotemicNode node, final String map) {
         return served(node, map).isPresent();
     }
 
-    private static Optional<Content.Entries> served(final TotemicNode node, final String map) {
+    private static Optional<Content.Lists> served(final TotemicNode node, final String map) {
         final Replicas.Status serving = new Replicas.Status("totemic.map/" + map, true, "");
         return NodeServices.of(node).registry().inspect().stream()
                 .filter(replica -> replica.status().equals(serving))
                 .findFirst()
-                .map(replica -> (Content.Entries) replica.content());
+                .map(replica -> (Content.Lists) replica.content());
     }
 
     /** Starts a keeper, and runs {@code onServing} again and again while its replica of this map serves. */

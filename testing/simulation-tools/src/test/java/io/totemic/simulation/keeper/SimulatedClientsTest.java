@@ -6,7 +6,6 @@ package io.totemic.simulation.keeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.async.Reply;
 import io.totemic.client.HeldLock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
@@ -25,7 +24,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
 import io.totemic.map.data.Bytes;
-import io.totemic.map.engine.ProxyMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
@@ -33,7 +32,9 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -206,7 +207,8 @@ final class SimulatedClientsTest {
     void shouldBoundSessionsWatchesAndLocks(final SimulatedCluster given) {
         start(given);
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
-        final List<Answer> sessions = await(gateway.call(Collections.nCopies(1_025, new Call.OpenSession())));
+        final List<Answer> sessions =
+                await(gateway.call(Collections.nCopies(1_025, new Call.OpenSession(Call.VERSION))));
         final String session = ((Answer.SessionOpened) sessions.get(0)).session();
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[1]));
 
@@ -219,7 +221,7 @@ final class SimulatedClientsTest {
                 .toList())));
 
         assertThat(await(successor())).isInstanceOf(Locks.Held.class);
-        assertThat(await(gateway.call(List.of(new Call.OpenSession()))))
+        assertThat(await(gateway.call(List.of(new Call.OpenSession(Call.VERSION)))))
                 .hasOnlyElementsOfType(Answer.SessionOpened.class);
     }
 
@@ -307,23 +309,26 @@ final class SimulatedClientsTest {
     @SimulatedTest(seeds = 4)
     void shouldNotLetAnOrderedReadOvertakeAWriteThatIsRepeated(final SimulatedCluster given) {
         start(given);
-        final ProxyMap map = NodeServices.of(cluster.totemic(1))
-                .resources()
+        final OpenState map = NodeServices.of(cluster.totemic(1))
                 .openStates()
-                .find(KeptCluster.MAP, ProxyMap.class)
+                .find(KeptCluster.MAP, OpenState.class)
                 .orElseThrow();
+        final ClientRequests requests = new MapType().requests(null).orElseThrow();
+        final Call.Count count = new Call.Count("unused", false, null);
 
-        final Map<CompletionStage<Place>, CompletionStage<ProxyMap.Moment>> readsAfterWrites = new LinkedHashMap<>();
+        final Map<CompletionStage<Place>, CompletionStage<? extends Answer>> readsAfterWrites = new LinkedHashMap<>();
 
         // The node sends the calls that it finds on waking up, before it hears that its ring has ended.
         cluster.pause(1, Duration.ofSeconds(cluster.seed() * 3));
         for (int call = 0; call < 100; call++) {
-            readsAfterWrites.put(ofNode.put("a", "b"), map.read(new Reply<>()));
+            readsAfterWrites.put(
+                    ofNode.put("a", "b"),
+                    requests.make(count, map, ClientRequests.Session.NONE).answer());
             cluster.runFor(Duration.ofMillis(130));
         }
 
-        readsAfterWrites.forEach(
-                (write, read) -> assertThat(await(read).place()).isGreaterThanOrEqualTo(await(write)));
+        readsAfterWrites.forEach((write, read) ->
+                assertThat(((Answer.Entries) await(read)).version()).isGreaterThanOrEqualTo(await(write)));
     }
 
     private static void assertOnlyLastIsFull(final List<Answer> answers) {

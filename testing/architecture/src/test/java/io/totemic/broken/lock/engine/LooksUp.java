@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.broken.map;
+package io.totemic.broken.lock.engine;
 
 /** Violates the arrows. */
-public record LooksUp(io.totemic.broken.lock.LooksUp forbidden) {}
+public record LooksUp(io.totemic.broken.totem.LooksUp forbidden) {}

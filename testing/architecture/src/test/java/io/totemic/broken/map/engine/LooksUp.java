@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.broken.replicated;
+package io.totemic.broken.map.engine;
 
 /** Violates the arrows. */
-public record LooksUp(io.totemic.broken.map.LooksUp forbidden) {}
+public record LooksUp(io.totemic.broken.lock.engine.LooksUp forbidden) {}

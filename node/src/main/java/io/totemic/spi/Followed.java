@@ -2,11 +2,10 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.gateway;
+package io.totemic.spi;
 
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
-import io.totemic.map.engine.ProxyMap;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,14 +18,11 @@ import java.util.function.Supplier;
  *
  * @param takeChanges gives the keys that have changed; empty if anything may have
  */
-record Followed(BooleanSupplier isClosed, Supplier<Optional<SortedSet<Bytes>>> takeChanges, Subscription subscription) {
-    static Followed of(final ProxyMap map, final Runnable onChanged) {
-        map.follow(onChanged);
-        return new Followed(map::isClosed, map::takeChanges, map::unfollow);
-    }
+public record Followed(
+        BooleanSupplier isClosed, Supplier<Optional<SortedSet<Bytes>>> takeChanges, Subscription subscription) {
 
     /** For a state that says only that it has changed, and says so each time. */
-    static Followed of(
+    public static Followed of(
             final BooleanSupplier isClosed, final Function<Runnable, Subscription> follow, final Runnable onChanged) {
         final AtomicBoolean isAnnounced = new AtomicBoolean();
         return new Followed(

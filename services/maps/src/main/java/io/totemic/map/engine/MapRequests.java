@@ -2,31 +2,37 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.gateway;
+package io.totemic.map.engine;
 
 import io.totemic.async.Reply;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
+import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
-import io.totemic.map.Reason;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
-import io.totemic.map.engine.ProxyMap;
 import io.totemic.payload.PlainPayloads;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Followed;
+import io.totemic.spi.OpenState;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The calls of clients to maps. Part of the actor; answers come on the threads of the maps. */
-final class MapRequests {
+final class MapRequests implements ClientRequests {
 
     private static final Bytes FIRST_BOUND_KEY = Bytes.of(new byte[] {2});
 
@@ -37,28 +43,41 @@ final class MapRequests {
     }
 
     private final Scans scans;
-    private final RunningCalls running;
+
+    /** The maps to which each session has written ephemeral entries. */
+    private final Map<Session, Set<ProxyMap>> written = new HashMap<>();
+
     private final List<Eviction> evictions = new ArrayList<>();
 
-    MapRequests(final SchedulerClock clock, final RunningCalls running) {
-        this.running = running;
+    MapRequests(final SchedulerClock clock) {
         scans = new Scans(clock);
     }
 
-    void begin(final Question question, final ProxyMap map, final long session, final long arrivedNs) {
-        final Call.ToMap call = (Call.ToMap) question.call();
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session) {
+        final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
         if (wouldMissKeys(call, map)) {
-            question.refuse(
-                    Reason.REFUSED,
-                    "nodes write the keys of this map with a serializer of Pekko, which a client does not have");
-            return;
+            return Running.of(Refusal.OTHER_SERIALIZER.because(
+                    "nodes write the keys of this map with a serializer of Pekko, which a client does not have"));
+        }
+        if (call instanceof Call.Write write && write.changes().stream().anyMatch(Edit::ephemeral)) {
+            final Set<ProxyMap> maps = written.computeIfAbsent(session, absent -> new LinkedHashSet<>());
+            maps.removeIf(ProxyMap::isClosed);
+            maps.add(map);
         }
         final Reply<?> interest = new Reply<>();
-        running.add(question, make(call, map, session, interest), interest, map::isClosed, arrivedNs);
+        return new Running(answer(call, map, session.number(), interest), interest);
+    }
+
+    @Override
+    public Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
+        final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
+        map.follow(onChanged);
+        return Optional.of(new Followed(map::isClosed, map::takeChanges, map::unfollow));
     }
 
     /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
-    private static boolean wouldMissKeys(final Call.ToMap call, final ProxyMap map) {
+    private static boolean wouldMissKeys(final Call call, final ProxyMap map) {
         final EncodedKey key =
                 call instanceof Call.Write write && !write.changes().isEmpty()
                         ? write.changes().get(0).key()
@@ -74,8 +93,8 @@ final class MapRequests {
                         .isPresent();
     }
 
-    private CompletionStage<Answer> make(
-            final Call.ToMap call, final ProxyMap map, final long session, final Reply<?> interest) {
+    private CompletionStage<Answer> answer(
+            final Call call, final ProxyMap map, final long session, final Reply<?> interest) {
         if (call instanceof Call.Write write) {
             final EncodedWrites writes = new EncodedWrites(
                     write.changes().stream().map(Edit::toChange).toList(),
@@ -116,21 +135,26 @@ final class MapRequests {
     }
 
     /** Removes the ephemeral entries of a session that has ended. */
-    void evict(final ProxyMap map, final long session) {
-        evictions.add(Eviction.begin(map, session));
+    @Override
+    public void onEnded(final Session session, final boolean isPlanned) {
+        written.getOrDefault(session, Set.of()).forEach(map -> evictions.add(Eviction.begin(map, session.number())));
+        written.remove(session);
     }
 
-    int evictions() {
+    @Override
+    public int endingSessions() {
         return evictions.size();
     }
 
-    void onTick(final long nowNs) {
+    @Override
+    public void onTick(final long nowNs) {
         evictions.removeIf(each -> each.isComplete.getNow(false));
         evictions.replaceAll(each -> each.isComplete.isDone() ? Eviction.begin(each.map, each.session) : each);
         scans.onTick(nowNs);
     }
 
-    boolean isIdle() {
+    @Override
+    public boolean isIdle() {
         return evictions.isEmpty() && scans.isIdle();
     }
 }

@@ -2,15 +2,13 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.gateway;
+package io.totemic.queue.engine;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
-import io.totemic.queue.data.RetryPolicy;
-import io.totemic.queue.engine.ProxyQueue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,17 +40,12 @@ final class SessionConsumer {
     private boolean isStopped;
 
     /** {@code onNews} runs on any thread. */
-    SessionConsumer(
-            final ProxyQueue queue,
-            final String group,
-            final RetryPolicy policy,
-            final Runnable onNews,
-            final long nowNs) {
+    SessionConsumer(final ProxyQueue queue, final Call.Consume call, final Runnable onNews, final long nowNs) {
         this.queue = queue;
-        this.group = group;
+        group = call.state().group();
         this.onNews = onNews;
         askedAtNs = nowNs;
-        consumption = queue.consume(0, policy, this::onDelivery);
+        consumption = queue.consume(0, call.redelivery(), this::onDelivery);
     }
 
     synchronized void resize(final int newSlots) {
@@ -141,9 +134,14 @@ final class SessionConsumer {
                 : job.line().extend(job.claim(), call.seconds()).toCompletableFuture();
     }
 
-    /** Whether nobody asks for its jobs, as after a call that has arrived later than the one to stop it. */
-    synchronized boolean isAbandoned(final long nowNs) {
-        return nowNs - askedAtNs >= Limits.SESSION_TIMEOUT.plus(Limits.WAIT_MAX).toNanos();
+    /** Stops if its queue is closed, or if nobody asks for its jobs, as after a call that came after its stop. */
+    synchronized boolean stopIfUseless(final long nowNs) {
+        if (queue.isClosed()
+                || nowNs - askedAtNs
+                        >= Limits.SESSION_TIMEOUT.plus(Limits.WAIT_MAX).toNanos()) {
+            stop(queue.isClosed());
+        }
+        return isStopped;
     }
 
     /** An unplanned end costs the jobs that were sent an attempt, since one of them may have killed the client. */

@@ -2,36 +2,32 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.gateway;
+package io.totemic.topic.engine;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.map.NotDoneException;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Followed;
+import io.totemic.spi.OpenState;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.StoredEvent;
-import io.totemic.topic.engine.ProxyTopic;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The calls of clients to topics. The node holds nothing for a subscriber but its watch. Part of the actor. */
-final class TopicRequests {
-    private final RunningCalls running;
+final class TopicRequests implements ClientRequests {
 
-    TopicRequests(final RunningCalls running) {
-        this.running = running;
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session) {
+        return Running.of(answer(call, (ProxyTopic) state));
     }
 
-    void begin(final Question question, final ProxyTopic topic, final long arrivedNs) {
-        try {
-            final CompletableFuture<Answer> outcome =
-                    make(question.call(), topic).toCompletableFuture();
-            running.add(question, outcome, outcome, topic::isClosed, arrivedNs);
-        } catch (final NotDoneException tooLarge) {
-            question.refuse(tooLarge.reason(), tooLarge.explanation());
-        }
+    @Override
+    public Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
+        return Optional.of(Followed.of(state::isClosed, ((ProxyTopic) state)::follow, onChanged));
     }
 
-    private static CompletionStage<Answer> make(final Call call, final ProxyTopic topic) {
+    private static CompletionStage<Answer> answer(final Call call, final ProxyTopic topic) {
         if (call instanceof Call.Publish publish) {
             return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value()))
                     .thenApply(Answer.AtPlace::new);

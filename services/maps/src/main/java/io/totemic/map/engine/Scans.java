@@ -2,16 +2,15 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.gateway;
+package io.totemic.map.engine;
 
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
-import io.totemic.map.Reason;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Stored;
-import io.totemic.map.engine.ProxyMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +66,7 @@ final class Scans {
             }
             if (bytes >= PAGE_BYTES) {
                 if (cursors.size() >= CURSORS_MAX) {
-                    return new Answer.NotDone(Reason.NOT_READY, CURSORS_MAX + " long scans are under way on this node");
+                    return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
                 }
                 final String id = UUID.randomUUID().toString();
                 cursors.put(id, new Cursor(call.map(), moment, begunNs, clock.nowNs()));

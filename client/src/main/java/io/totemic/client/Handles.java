@@ -1,0 +1,43 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.annotation.InternalApi;
+import io.totemic.replicated.StateKind;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** What a {@link Coordinator} has opened, so that it returns the same object again. Safe from any thread. */
+@InternalApi
+public final class Handles {
+
+    private record Handle(List<?> types, Object typed, BooleanSupplier isClosed) {}
+
+    private final Map<String, Handle> byGroup = new HashMap<>();
+
+    /** Throws {@code IllegalArgumentException} if the name is not allowed, or the state is open with other types. */
+    @SuppressWarnings("unchecked") // the types are compared
+    public synchronized <S> S open(
+            final StateKind kind,
+            final String name,
+            final List<?> types,
+            final Predicate<S> isClosed,
+            final Supplier<S> opener) {
+        byGroup.values().removeIf(open -> open.isClosed.getAsBoolean());
+        final Handle open = byGroup.computeIfAbsent(kind.checkedGroupOf(name), absent -> {
+            final S opened = opener.get();
+            return new Handle(types, opened, () -> isClosed.test(opened));
+        });
+        if (!open.types.equals(types)) {
+            throw new IllegalArgumentException(
+                    kind.noun() + " " + name + " is open with " + open.types + ", not " + types);
+        }
+        return (S) open.typed;
+    }
+}

@@ -1,2 +1,0 @@
-/** What operators see of replicated state. Internal. */
-package io.totemic.inspection;

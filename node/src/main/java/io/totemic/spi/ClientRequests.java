@@ -1,0 +1,79 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spi;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** Answers the calls of clients to the states of one type. Part of the actor of a gateway. */
+public interface ClientRequests {
+
+    /** A session. Running {@code onNews}, on any thread, has the gateway look at its waiting calls. */
+    record Session(long number, Runnable onNews) {
+        /** Stands for the session of a call that has none. */
+        public static final Session NONE = new Session(-1, () -> {});
+    }
+
+    /**
+     * A call under way, which may complete on any thread, or fail with {@code NotDoneException}.
+     *
+     * @param interest is cancelled when the time of the call or its session is over
+     */
+    record Running(CompletionStage<? extends Answer> answer, Future<?> interest) {
+        public static Running of(final CompletionStage<? extends Answer> answer) {
+            return new Running(answer, answer.toCompletableFuture());
+        }
+
+        public static Running of(final Answer answer) {
+            return of(CompletableFuture.completedFuture(answer));
+        }
+    }
+
+    /** A call that is answered when its condition holds, or after its wait. Null waits as long as the node allows. */
+    record Waiting(Long waitMs, BooleanSupplier isReady, Supplier<Answer> answer) {
+        public static Waiting not(final Answer answer) {
+            return new Waiting(0L, () -> true, () -> answer);
+        }
+    }
+
+    /** The state is of this type. Calls must take effect in the order in which they are made here. */
+    Running make(Call.ToState call, OpenState state, Session session);
+
+    /** Only for a type that has such calls. */
+    default Optional<Waiting> make(final Call.ToType call, final Session session) {
+        return Optional.empty();
+    }
+
+    /** Only for a type that has a {@link Call.ToWatch}. {@code onChanged} may run on any thread. */
+    default Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
+        return Optional.empty();
+    }
+
+    /** Whether the session waits for a state in one of these groups. */
+    default boolean dependsOnAny(final Session session, final Set<String> groups) {
+        return false;
+    }
+
+    default void onEnded(final Session session, final boolean isPlanned) {}
+
+    /** How many ended sessions are still being cleared away. They count against the limit of sessions. */
+    default int endingSessions() {
+        return 0;
+    }
+
+    /** Comes while the gateway has a session or a call, or this is not idle. */
+    default void onTick(final long nowNs) {}
+
+    default boolean isIdle() {
+        return true;
+    }
+}

@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import io.totemic.calls.SchedulerClock;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
+import io.totemic.map.Reason;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.OpenState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The calls of clients to queues, and the consumers of their sessions. Part of the actor of a gateway. */
+final class QueueRequests implements ClientRequests {
+
+    private static final int SLOTS_MAX = 16_384;
+
+    private final SchedulerClock clock;
+    private final Map<Session, Map<Long, SessionConsumer>> consumers = new LinkedHashMap<>();
+
+    QueueRequests(final SchedulerClock clock) {
+        this.clock = clock;
+    }
+
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session) {
+        return call instanceof Call.Consume consume
+                ? Running.of(consume(consume, (ProxyQueue) state, session))
+                : Running.of(answer(call, (ProxyQueue) state));
+    }
+
+    @Override
+    public Optional<Waiting> make(final Call.ToType call, final Session session) {
+        return Optional.of(toConsumer((Call.ToConsumer) call, session));
+    }
+
+    private static CompletionStage<Answer> answer(final Call call, final ProxyQueue queue) {
+        if (call instanceof Call.PutJob put) {
+            return queue.put(put.toJob()).thenApply(place -> new Answer.Effect(place.isPresent(), place.orElse(null)));
+        }
+        if (call instanceof Call.CancelJob cancel) {
+            return queue.cancel(cancel.id()).thenApply(Answer.Effect::of);
+        }
+        if (call instanceof Call.RetryJob retry) {
+            return queue.retry(retry.id()).thenApply(Answer.Effect::of);
+        }
+        if (call instanceof Call.CountJobs count) {
+            return queue.survey(count.deadAfter())
+                    .thenApply(survey -> new Answer.Counts(survey.counts(), survey.dead()));
+        }
+        return queue.destroy().thenApply(done -> new Answer.Done());
+    }
+
+    private Map<Long, SessionConsumer> consumersOf(final Session session) {
+        return consumers.computeIfAbsent(session, absent -> new LinkedHashMap<>());
+    }
+
+    private Answer consume(final Call.Consume call, final ProxyQueue queue, final Session session) {
+        final Map<Long, SessionConsumer> own = consumersOf(session);
+        final SessionConsumer known = own.get(call.consumer());
+        if (known != null && !known.queue.equals(queue)) {
+            return Refusal.ID_IN_USE.because("consumer " + call.consumer() + " has another queue: choose a new number");
+        }
+        final int usedSlots = consumers.values().stream()
+                .flatMap(each -> each.values().stream())
+                .mapToInt(SessionConsumer::load)
+                .sum();
+        if (call.slots() > Math.max(0, SLOTS_MAX - usedSlots) + (known == null ? 0 : known.load())
+                || (known == null && own.size() >= Limits.CONSUMERS_IN_SESSION_MAX)) {
+            return Refusal.TOO_MANY_CONSUMERS.because("the session has too many consumers, or its node too many slots");
+        }
+        try {
+            own.computeIfAbsent(
+                            call.consumer(),
+                            absent -> new SessionConsumer(queue, call, session.onNews(), clock.nowNs()))
+                    .resize(call.slots());
+            return new Answer.Done();
+        } catch (final IllegalStateException noRoom) {
+            return Refusal.TOO_MANY_CONSUMERS.because(noRoom.getMessage());
+        }
+    }
+
+    private Waiting toConsumer(final Call.ToConsumer call, final Session session) {
+        final SessionConsumer consumer = consumersOf(session).get(call.consumer());
+        if (call instanceof Call.StopConsumer) {
+            Optional.ofNullable(consumersOf(session).remove(call.consumer())).ifPresent(stopped -> stopped.stop(true));
+            return Waiting.not(new Answer.Done());
+        }
+        if (consumer == null) {
+            return Waiting.not(Refusal.NO_SUCH_ID.because("the session has no consumer " + call.consumer()));
+        }
+        if (call instanceof Call.TakeJobs take) {
+            consumer.onAsked(take.after(), clock.nowNs());
+            return new Waiting(take.waitMs(), consumer::hasNews, consumer::report);
+        }
+        final CompletableFuture<Boolean> effect =
+                call instanceof Call.EndJob end ? consumer.end(end) : consumer.extend((Call.ExtendJob) call);
+        final var unused = effect.thenRun(session.onNews());
+        final Supplier<Answer> answer = () -> effect.isDone() && !effect.isCompletedExceptionally()
+                ? Answer.Effect.of(effect.join())
+                : new Answer.NotDone(Reason.UNKNOWN, "the queue has not confirmed it");
+        return new Waiting(null, effect::isDone, answer);
+    }
+
+    @Override
+    public boolean dependsOnAny(final Session session, final Set<String> groups) {
+        return consumersOf(session).values().stream().anyMatch(consumer -> groups.contains(consumer.group));
+    }
+
+    @Override
+    public void onEnded(final Session session, final boolean isPlanned) {
+        consumersOf(session).values().forEach(consumer -> consumer.stop(isPlanned));
+        consumers.remove(session);
+    }
+
+    @Override
+    public void onTick(final long nowNs) {
+        consumers.values().forEach(own -> own.values().removeIf(consumer -> consumer.stopIfUseless(nowNs)));
+    }
+}

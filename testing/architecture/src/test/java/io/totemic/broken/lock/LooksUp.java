@@ -1,8 +1,0 @@
-/*
- * Copyright 2026 the Totemic authors.
- * SPDX-License-Identifier: Apache-2.0
- */
-package io.totemic.broken.lock;
-
-/** Violates the arrows. */
-public record LooksUp(io.totemic.broken.totem.LooksUp forbidden) {}
