@@ -58,6 +58,7 @@
     <module>integrations/corosync-ipc</module>
     <module>http-management</module>
     <module>simulation</module>
+    <module>integrations/spring-boot</module>
     <module>integrations/spring-boot-starter</module>
     <module>testing/simulation-tools</module>
     <module>daemon</module>
@@ -172,6 +173,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-pekko-coordination</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot-starter</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-tools</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-daemon</artifactId><version>${project.version}</version></dependency>
@@ -246,7 +248,9 @@
       <dependency>
         <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><version>${axe-core.version}</version>
         <exclusions>
-          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-java</artifactId></exclusion>
+          <exclusion><groupId>com.deque.html.axe-core</groupId><artifactId>dequeutilites</artifactId></exclusion>
+          <exclusion><groupId>io.github.bonigarcia</groupId><artifactId>webdrivermanager</artifactId></exclusion>
         </exclusions>
       </dependency>
       <!-- test: Apache-2.0 -->
@@ -261,11 +265,11 @@
       <!-- JUnit runs the TCK, which then needs only the assertions of TestNG. -->
       <dependency><groupId>org.reactivestreams</groupId><artifactId>reactive-streams-tck-flow</artifactId><version>1.0.4</version>
         <exclusions>
-          <exclusion><groupId>com.beust</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>com.google.inject</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>junit</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.apache.ant</groupId><artifactId>*</artifactId></exclusion>
-          <exclusion><groupId>org.yaml</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.beust</groupId><artifactId>jcommander</artifactId></exclusion>
+          <exclusion><groupId>com.google.inject</groupId><artifactId>guice</artifactId></exclusion>
+          <exclusion><groupId>junit</groupId><artifactId>junit</artifactId></exclusion>
+          <exclusion><groupId>org.apache.ant</groupId><artifactId>ant</artifactId></exclusion>
+          <exclusion><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></exclusion>
         </exclusions>
       </dependency>
       <dependency><groupId>com.google.guava</groupId><artifactId>guava-testlib</artifactId><version>${guava.version}</version></dependency>
@@ -420,7 +424,7 @@
               <!-- of all modules, whether they are published or not -->
               <skipNotDeployed>false</skipNotDeployed>
               <!-- but without these, so that no scanner takes Spring or Awaitility for a part of Totemic -->
-              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot-starter,totemic-system-tests,totemic-benchmarks,totemic-waits</excludeArtifactId>
+              <excludeArtifactId>totemic-examples-spring,totemic-spring-boot,totemic-spring-boot-starter,totemic-system-tests,totemic-benchmarks,totemic-waits</excludeArtifactId>
             </configuration>
           </execution>
         </executions>

@@ -10,20 +10,12 @@
   </parent>
   <artifactId>totemic-spring-boot-starter</artifactId>
   <name>Totemic starter for Spring Boot</name>
-  <description>A node or a client in a Spring Boot 3 or 4 application, with health, metrics, ShedLock and a LockRegistry.</description>
+  <description>The one dependency of a Spring Boot application that runs a node. It has no code of its own.</description>
 
-  <!-- Built and tested with Spring Boot 3; the module examples/spring tests it with 4. -->
   <properties>
-    <module.name>io.totemic.spring</module.name>
+    <module.name>io.totemic.spring.starter</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <spring-integration.version>6.5.3</spring-integration.version>
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId><version>${micrometer.version}</version></dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId></dependency>
@@ -34,36 +26,27 @@
       <!-- The application chooses its registry; Spring Boot would start this one. -->
       <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Apache-2.0; the application brings those that it uses, in its own versions -->
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot-3.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-actuator</artifactId><version>${spring-boot-3.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-health</artifactId><version>${spring-boot.version}</version><scope>provided</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>org.springframework.integration</groupId><artifactId>spring-integration-core</artifactId><version>${spring-integration.version}</version><scope>provided</scope>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
-    <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId><version>${shedlock.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot</artifactId></dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <!-- Maven Central wants these two jars, even if they are empty. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <parameters>true</parameters>
-          <!-- Writes the metadata by which editors complete application.yml. -->
-          <annotationProcessorPaths>
-            <path>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-configuration-processor</artifactId>
-              <version>${spring-boot-3.version}</version>
-            </path>
-          </annotationProcessorPaths>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>sources</classifier></configuration>
+          </execution>
+          <execution>
+            <id>javadoc</id>
+            <goals><goal>jar</goal></goals>
+            <configuration><classifier>javadoc</classifier></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

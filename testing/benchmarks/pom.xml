@@ -57,7 +57,7 @@
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeArtifactIds>totemic-system-tests,HdrHistogram,dnsjava,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3,totemic-spring-boot-starter,spring-boot,spring-boot-autoconfigure,spring-aop,spring-beans,spring-context,spring-core,spring-expression,spring-jcl</includeArtifactIds>
+              <includeArtifactIds>totemic-system-tests,HdrHistogram,dnsjava,jgroups,jgroups-raft,jmh-core,jopt-simple,commons-math3,totemic-spring-boot,spring-boot,spring-boot-autoconfigure,spring-aop,spring-beans,spring-context,spring-core,spring-expression,spring-jcl</includeArtifactIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

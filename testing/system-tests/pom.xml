@@ -16,12 +16,10 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>
-    <!-- For the applications of the scenario keepers. The daemon brings all that is excluded here. -->
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot-starter</artifactId>
-      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-    </dependency>
+    <!-- For the applications of the scenario keepers. The daemon brings what is excluded here. -->
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-autoconfigure</artifactId><version>${spring-boot-3.version}</version>
-      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import io.totemic.Spelling;
 import io.totemic.log.NodeLoggers;
 import io.totemic.settings.ClaimedCapabilities;
 import java.util.ArrayList;
@@ -83,7 +84,7 @@ final class IgnoredSettings {
 
     private void report(final String name, final ConfigValue value) {
         final String where = name + " (" + value.origin().description() + ")";
-        final Optional<String> meant = names.relaxed(name).or(() -> SettingNames.nearest(name, names.own()));
+        final Optional<String> meant = names.relaxed(name).or(() -> Spelling.nearest(name, names.own()));
         if (PROPERTIES.contains(name)) {
             findings.add(where + " has no effect there: it is a system property, so start the JVM with -D" + name);
         } else if (meant.isPresent()) {

@@ -102,7 +102,7 @@ final class IgnoredSettingsTest {
     /** Spring's environment could not tell two such settings apart. */
     @Test
     void shouldHaveNoNamesThatDifferOnlyInPunctuation() {
-        assertThat(new SettingNames(LOADER).own().stream().map(SettingNames::lettersOf))
+        assertThat(new SettingNames(LOADER).own().stream().map(Spelling::lettersOf))
                 .doesNotHaveDuplicates();
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.spring;
 
+import io.totemic.Spelling;
 import io.totemic.log.NodeLoggers;
 import io.totemic.node.SettingNames;
 import java.util.ArrayList;
@@ -68,13 +69,15 @@ final class PropertyNames {
     private static final Pattern SERVICE_LINK =
             Pattern.compile("totemic(\\.\\w+)*\\.(service\\.(host|port)([.\\[].*)?|port[.\\[].*)");
 
-    private final SettingNames settings = new SettingNames(PropertyNames.class.getClassLoader());
+    /** Null without the jars of a node, which alone has such settings. */
+    private final SettingNames settings =
+            ClientMode.HAS_NODE_JARS ? new SettingNames(PropertyNames.class.getClassLoader()) : null;
 
     /** Whether this is a property of the starter in any spelling. The keys of its maps are not checked. */
     static boolean isProperty(final String name) {
-        final String letters = SettingNames.lettersOf(name.replaceFirst("(\\[\\d+]|\\.\\d+)$", ""));
+        final String letters = Spelling.lettersOf(name.replaceFirst("(\\[\\d+]|\\.\\d+)$", ""));
         return SECTION.matcher(name).matches()
-                || PLAIN.stream().map(SettingNames::lettersOf).anyMatch(letters::equals);
+                || PLAIN.stream().map(Spelling::lettersOf).anyMatch(letters::equals);
     }
 
     /** The variable that ends in {@code _PORT} has a value such as {@code tcp://10.0.0.1:80}, unlike a setting. */
@@ -91,14 +94,14 @@ final class PropertyNames {
     /** Says that a property is unknown, and which one was probably meant. */
     String unknown(final String name) {
         final List<String> known = new ArrayList<>(PLAIN);
-        settings.own().stream()
+        Stream.ofNullable(settings)
+                .flatMap(names -> names.own().stream())
                 .map(own -> own.startsWith(SettingNames.CLUSTER) ? own : own.replaceFirst("^totemic\\.", SETTINGS))
                 .forEach(known::add);
-        final String letters = SettingNames.lettersOf(name).replaceFirst("^totemic", "");
+        final String letters = Spelling.lettersOf(name).replaceFirst("^totemic", "");
         // The environment has dots where the name has dashes.
-        final Optional<String> meant = SettingNames.nearest(name, known).or(() -> known.stream()
-                .filter(each ->
-                        letters.length() > 4 && SettingNames.lettersOf(each).endsWith(letters))
+        final Optional<String> meant = Spelling.nearest(name, known).or(() -> known.stream()
+                .filter(each -> letters.length() > 4 && Spelling.lettersOf(each).endsWith(letters))
                 .findFirst());
         return name + " is not a property of Totemic"
                 + meant.map(each -> ". Did you mean " + each + "?").orElse("");

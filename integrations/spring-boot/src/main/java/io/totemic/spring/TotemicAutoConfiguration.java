@@ -42,21 +42,6 @@ import org.springframework.scheduling.TaskScheduler;
 @EnableConfigurationProperties(TotemicProperties.class)
 public class TotemicAutoConfiguration {
 
-    /** Never lazy: the other nodes need its vote. */
-    @Bean
-    @Lazy(false)
-    @ConditionalOnMissingBean
-    @Conditional(ClientMode.Off.class)
-    EmbeddedNode totemicNode(
-            final TotemicProperties properties,
-            final Environment environment,
-            final ObjectProvider<NodeBuilderCustomizer> customizers) {
-        return ConfiguredNode.start(
-                properties,
-                environment.getProperty("spring.application.name", "application"),
-                customizers.orderedStream().toList());
-    }
-
     /** Never lazy, so that a wrong token or certificate fails the start. */
     @Bean
     @Lazy(false)
@@ -72,12 +57,6 @@ public class TotemicAutoConfiguration {
         return new Backend(client, () -> NodeHealth.of(client), () -> new ClientClaims(client));
     }
 
-    @Bean
-    @Conditional(ClientMode.Off.class)
-    Backend totemicNodeBackend(final EmbeddedNode node, final Totemic totemic) {
-        return new Backend(node, () -> NodeHealth.of(totemic), () -> new NodeClaims(totemic));
-    }
-
     /** Runs before the properties are bound, because Spring's own refusal does not say which name was meant. */
     @Bean
     static BeanFactoryPostProcessor totemicPropertyCheck(final Environment environment) {
@@ -86,6 +65,7 @@ public class TotemicAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnClass(EmbeddedNode.class)
     static BeanPostProcessor totemicLeavesLast() {
         return new NodeLeavesLast();
     }
@@ -97,31 +77,54 @@ public class TotemicAutoConfiguration {
                         .startsWith(TotemicAutoConfiguration.class.getName());
     }
 
-    @Bean
-    @ConditionalOnMissingBean
+    /** In a class of their own, because a client may lack the types of these beans. */
+    @Configuration(proxyBeanMethods = false)
     @Conditional(ClientMode.Off.class)
-    Totemic totemic(final EmbeddedNode node) {
-        return node.totemic();
-    }
+    static class Node {
 
-    /** A node that has ended needs a new process. One without quorum does not: a restart might cost its state. */
-    @Bean
-    @Conditional(ClientMode.Off.class)
-    ApplicationListener<ApplicationReadyEvent> totemicLiveness(final Totemic totemic) {
-        return ready -> totemic.whenTerminated()
-                .whenCompleteAsync(
-                        (done, failure) -> {
-                            if (!ready.getApplicationContext().isClosed()) {
-                                AvailabilityChangeEvent.publish(ready.getApplicationContext(), LivenessState.BROKEN);
-                            }
-                        },
-                        totemic.services().callbacks());
-    }
+        /** Never lazy: the other nodes need its vote. */
+        @Bean
+        @Lazy(false)
+        @ConditionalOnMissingBean
+        EmbeddedNode totemicNode(
+                final TotemicProperties properties,
+                final Environment environment,
+                final ObjectProvider<NodeBuilderCustomizer> customizers) {
+            return ConfiguredNode.start(
+                    properties,
+                    environment.getProperty("spring.application.name", "application"),
+                    customizers.orderedStream().toList());
+        }
 
-    @Bean
-    @Conditional(ClientMode.Off.class)
-    MeterBinder totemicMeters(final Totemic totemic) {
-        return new NodeMeters(totemic);
+        @Bean
+        Backend totemicNodeBackend(final EmbeddedNode node, final Totemic totemic) {
+            return new Backend(node, () -> ConfiguredNode.healthOf(totemic), () -> new NodeClaims(totemic));
+        }
+
+        @Bean
+        @ConditionalOnMissingBean
+        Totemic totemic(final EmbeddedNode node) {
+            return node.totemic();
+        }
+
+        /** A node that has ended needs a new process. One without quorum does not: a restart might cost its state. */
+        @Bean
+        ApplicationListener<ApplicationReadyEvent> totemicLiveness(final Totemic totemic) {
+            return ready -> totemic.whenTerminated()
+                    .whenCompleteAsync(
+                            (done, failure) -> {
+                                if (!ready.getApplicationContext().isClosed()) {
+                                    AvailabilityChangeEvent.publish(
+                                            ready.getApplicationContext(), LivenessState.BROKEN);
+                                }
+                            },
+                            totemic.services().callbacks());
+        }
+
+        @Bean
+        MeterBinder totemicMeters(final Totemic totemic) {
+            return new NodeMeters(totemic);
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

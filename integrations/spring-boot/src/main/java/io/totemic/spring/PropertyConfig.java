@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.totemic.Spelling;
 import io.totemic.embedded.ApplicationConfig;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.node.SettingNames;
@@ -109,7 +110,7 @@ final class PropertyConfig {
             if (part.matches("\\d+")) {
                 indexAfter.put(letters.toString(), part);
             } else {
-                letters.append(SettingNames.lettersOf(part));
+                letters.append(Spelling.lettersOf(part));
             }
         }
         final List<String> parts = new ArrayList<>();
@@ -117,7 +118,7 @@ final class PropertyConfig {
         for (final String part : setting.split("\\.")) {
             parts.add(part);
             Optional.ofNullable(indexAfter.get(
-                            letters.append(SettingNames.lettersOf(part)).toString()))
+                            letters.append(Spelling.lettersOf(part)).toString()))
                     .ifPresent(parts::add);
         }
         return String.join(".", parts);

@@ -11,14 +11,22 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.util.ClassUtils;
 
 /** Holds if the application is a client. {@code totemic.alone} overrides the servers, as it does the peers. */
 final class ClientMode implements Condition {
+
+    static final boolean HAS_NODE_JARS =
+            ClassUtils.isPresent("io.totemic.management.NodeMeters", ClientMode.class.getClassLoader());
 
     /** Holds if the application is a node. */
     static final class Off implements Condition {
         @Override
         public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata bean) {
+            if (!HAS_NODE_JARS && !isOn(context.getEnvironment())) {
+                throw new IllegalStateException("set totemic.servers for a client, and leave out totemic.alone;"
+                        + " a node needs the dependency io.totemic:totemic-spring-boot-starter");
+            }
             return !isOn(context.getEnvironment());
         }
     }

@@ -6,6 +6,7 @@ package io.totemic.spring;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.totemic.Totemic;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.embedded.NodeBuilder;
 import io.totemic.log.NodeLoggers;
@@ -13,10 +14,13 @@ import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
+import io.totemic.spi.NodeServices;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Starts a node as the properties say. Errors name properties, not the methods of the builder. */
@@ -160,5 +164,17 @@ final class ConfiguredNode {
         if (!condition) {
             throw new IllegalStateException(rule);
         }
+    }
+
+    static NodeHealth healthOf(final Totemic totemic) {
+        final Map<String, String> waiting = new TreeMap<>();
+        totemic.replicas().status().stream()
+                .filter(replica -> !replica.isServing())
+                .forEach(replica -> waiting.put(replica.group(), replica.reason()));
+        final String whileRunning =
+                waiting.isEmpty() && !NodeServices.of(totemic).users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
+        return new NodeHealth(
+                NodeServices.of(totemic).users().hasEnded() ? "DOWN" : whileRunning,
+                Map.of("node", totemic.self().unsigned(), "waiting", waiting));
     }
 }
