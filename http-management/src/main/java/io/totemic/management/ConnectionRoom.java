@@ -4,7 +4,7 @@
  */
 package io.totemic.management;
 
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import org.apache.pekko.util.ByteString;
 
 /**

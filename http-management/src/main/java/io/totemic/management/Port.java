@@ -5,7 +5,7 @@
 package io.totemic.management;
 
 import com.typesafe.config.Config;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;

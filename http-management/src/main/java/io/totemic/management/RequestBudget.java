@@ -4,7 +4,7 @@
  */
 package io.totemic.management;
 
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -8,8 +8,8 @@ import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.totemic.journal.ClientBudget;
 import io.totemic.management.access.AccessSettings;
+import io.totemic.memory.ClientBudget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

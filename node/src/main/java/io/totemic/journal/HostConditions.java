@@ -5,6 +5,7 @@
 package io.totemic.journal;
 
 import io.totemic.config.NextStart;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LinkState;
 import java.net.InetAddress;

@@ -18,9 +18,6 @@ public final class CallPool {
         return new CallPool(() -> Long.MAX_VALUE, padding -> 0);
     }
 
-    /** As much as one service alone may have pending, however small the budget is. */
-    private static final long BYTES_MIN = 32L * 1024 * 1024;
-
     /** About the memory that a call needs beside its keys and values. */
     private static final long CALL_BYTES = 850;
 
@@ -38,7 +35,7 @@ public final class CallPool {
 
     /** The size of the pool. */
     public long limitBytes() {
-        return Math.max(BYTES_MIN, bytesMax.getAsLong());
+        return bytesMax.getAsLong();
     }
 
     /** Whether the pending calls have used up the pool. */

@@ -66,7 +66,8 @@ public final class StateBudget {
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
     private final TailShares<Account> tails = new TailShares<>();
     private final Credits<SendCredit> credits = new Credits<>();
-    private final CallPool calls = new CallPool(this::callBytesMax, padding -> padding.bytes(regionBytes()));
+    private final CallPool calls =
+            new CallPool(() -> HeapShares.calls(this.limitBytes), padding -> padding.bytes(regionBytes()));
     private final Alarm alarm = new Alarm();
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
@@ -117,7 +118,7 @@ public final class StateBudget {
     /** Sets the default budget of a node with this heap, or with 0 for none of its own. */
     public void limitByHeap(final long heapBytes) {
         hasOwnHeap = heapBytes > 0;
-        limitTo(heapBytes == 0 ? UNLIMITED : heapBytes / 4);
+        limitTo(heapBytes == 0 ? UNLIMITED : HeapShares.of(heapBytes).state());
     }
 
     /** Sets the budget of this node. */
@@ -241,10 +242,6 @@ public final class StateBudget {
         return calls;
     }
 
-    private long callBytesMax() {
-        return limitBytes / 2;
-    }
-
     long sendWindowBytes() {
         return sendWindowBytes;
     }
@@ -292,7 +289,8 @@ public final class StateBudget {
         final Account account;
         synchronized (this) {
             ledger.onOwnRegions(regionBytes);
-            final long share = Math.max(WINDOW_MIN_BYTES, ledger.ownBudget() / 8 / (accounts.size() + 1));
+            final long share =
+                    Math.max(WINDOW_MIN_BYTES, HeapShares.windows(ledger.ownBudget()) / (accounts.size() + 1));
             account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
             accounts.add(account);
         }

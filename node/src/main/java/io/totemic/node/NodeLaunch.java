@@ -14,6 +14,7 @@ import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.WriteExecutors;
+import io.totemic.memory.HeapShares;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -57,9 +58,11 @@ record NodeLaunch(
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
         JvmFlags.adviseOnCounters();
-        resources
-                .budget()
-                .configure(system.settings().config(), Runtime.getRuntime().maxMemory());
+        final long heapBytes = Runtime.getRuntime().maxMemory();
+        resources.budget().configure(system.settings().config(), heapBytes);
+        final long clientBytes = journal.host().clients().usage().limitBytes();
+        final var shares = new HeapShares(heapBytes, resources.budget().use().limitBytes(), clientBytes);
+        NodeLoggers.get("totemic.MAIN").info(shares.sentence());
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(

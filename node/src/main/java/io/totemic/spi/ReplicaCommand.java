@@ -4,7 +4,7 @@
  */
 package io.totemic.spi;
 
-import io.totemic.storage.FrozenState;
+import io.totemic.memory.FrozenState;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 

@@ -5,7 +5,7 @@
 package io.totemic.ipc;
 
 import io.totemic.cmap.KeyRoom;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 
 /** The share of the budget for the keys that clients write. */
 final class BudgetForKeys implements KeyRoom {

@@ -8,7 +8,7 @@ import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.SharedRing;
 import io.totemic.ipc.linux.ClientSocket;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.util.ArrayDeque;
 

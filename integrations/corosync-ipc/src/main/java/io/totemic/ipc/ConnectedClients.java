@@ -6,9 +6,9 @@ package io.totemic.ipc;
 
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.ipc.linux.ClientSocket;
-import io.totemic.journal.ClientBudget;
 import io.totemic.journal.NodeEvent;
 import io.totemic.journal.NodeJournal;
+import io.totemic.memory.ClientBudget;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

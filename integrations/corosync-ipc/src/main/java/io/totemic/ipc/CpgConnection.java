@@ -14,7 +14,7 @@ import io.totemic.ipc.core.ClientLag;
 import io.totemic.ipc.core.ClientMessage;
 import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.CpgMessages;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;

@@ -10,7 +10,7 @@ import io.totemic.ipc.core.ClientRequest;
 import io.totemic.ipc.core.CpgMessages;
 import io.totemic.ipc.core.Outbox;
 import io.totemic.ipc.core.PartsOfMessage;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -7,7 +7,7 @@ package io.totemic.ipc;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -4,7 +4,7 @@
  */
 package io.totemic.ipc;
 
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.util.IdentityHashMap;
 

@@ -18,7 +18,7 @@ import io.totemic.ipc.core.CmapMessages;
 import io.totemic.ipc.core.CpgMessages;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.LocalClient;
-import io.totemic.journal.ClientBudget;
+import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
 import java.io.IOException;

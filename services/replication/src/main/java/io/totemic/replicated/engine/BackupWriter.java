@@ -5,9 +5,9 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.memory.FrozenState;
 import io.totemic.protocol.ByteSource;
 import io.totemic.spi.ReplicaCommand;
-import io.totemic.storage.FrozenState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.memory.FrozenState;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -15,7 +16,6 @@ import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.spi.ReplicaRegistry;
 import io.totemic.storage.FileInventory;
-import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;
 import java.time.Duration;

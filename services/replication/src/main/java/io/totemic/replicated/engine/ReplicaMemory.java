@@ -5,11 +5,11 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
-import io.totemic.storage.Backlogs;
-import io.totemic.storage.FrozenState;
-import io.totemic.storage.Headroom;
-import io.totemic.storage.HeavyWork;
-import io.totemic.storage.StateCopies;
+import io.totemic.memory.Backlogs;
+import io.totemic.memory.FrozenState;
+import io.totemic.memory.Headroom;
+import io.totemic.memory.HeavyWork;
+import io.totemic.memory.StateCopies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;

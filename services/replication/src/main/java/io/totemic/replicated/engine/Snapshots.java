@@ -4,11 +4,11 @@
  */
 package io.totemic.replicated.engine;
 
+import io.totemic.memory.FrozenState;
+import io.totemic.memory.HeavyWork;
 import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.engine.core.Round;
-import io.totemic.storage.FrozenState;
-import io.totemic.storage.HeavyWork;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;

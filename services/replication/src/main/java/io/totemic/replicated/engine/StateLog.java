@@ -6,6 +6,7 @@ package io.totemic.replicated.engine;
 
 import io.totemic.ByteGroup;
 import io.totemic.log.NodeLoggers;
+import io.totemic.memory.FrozenState;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
@@ -14,7 +15,6 @@ import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.replicated.engine.core.ReplicaSet;
 import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.replicated.engine.core.Version;
-import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;
 import java.time.Duration;

@@ -6,12 +6,12 @@ package io.totemic.simulation.application;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.memory.FrozenState;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.simulation.SimulatedHost;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
-import io.totemic.storage.FrozenState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.memory.FrozenState;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.Backup;
 import io.totemic.replicated.engine.core.StateLabel;
@@ -20,7 +21,6 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.FileDisk;
-import io.totemic.storage.FrozenState;
 import io.totemic.storage.RecordFile;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;

@@ -8,13 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.memory.Headroom;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.NodeServices;
-import io.totemic.storage.Headroom;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

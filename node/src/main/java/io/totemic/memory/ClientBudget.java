@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.journal;
+package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.Fill;
@@ -77,8 +77,8 @@ public final class ClientBudget {
     /** A budget of {@code limitBytes}; 0 for a quarter of the heap. */
     public ClientBudget(final long limitBytes) {
         final long heapBytes = Runtime.getRuntime().maxMemory();
-        this.limitBytes =
-                limitBytes == 0 ? Math.max(LIMIT_MIN_BYTES, heapBytes / 4) : Math.max(LIMIT_MIN_BYTES, limitBytes);
+        this.limitBytes = Math.max(
+                LIMIT_MIN_BYTES, limitBytes == 0 ? HeapShares.of(heapBytes).clients() : limitBytes);
         if (limitBytes != 0 && limitBytes < LIMIT_MIN_BYTES) {
             LOG.warn(
                     "totemic.clients.budget is {} bytes; the least is {} MiB, which is used",

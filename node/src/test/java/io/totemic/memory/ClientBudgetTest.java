@@ -2,11 +2,11 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.journal;
+package io.totemic.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.journal.ClientBudget.Use;
+import io.totemic.memory.ClientBudget.Use;
 import org.junit.jupiter.api.Test;
 
 final class ClientBudgetTest {

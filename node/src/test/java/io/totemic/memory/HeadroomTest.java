@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.storage;
+package io.totemic.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,7 +16,7 @@ final class HeadroomTest {
 
     private static final long MEBIBYTE = 1 << 20;
 
-    private final Headroom headroom = new Headroom(240 * MEBIBYTE);
+    private final Headroom headroom = new Headroom(320 * MEBIBYTE);
     private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
 
     private HeavyWork.Permit permit() {
@@ -39,9 +39,9 @@ final class HeadroomTest {
             }
         }
 
-        assertThat(lengths[0]).isBetween(16 * MEBIBYTE, 17 * MEBIBYTE);
-        assertThat(lengths[3]).isGreaterThan(MEBIBYTE / 2);
-        assertThat(headroom.backlogs.totalBytes()).isLessThan(24 * MEBIBYTE);
+        assertThat(lengths[0]).isBetween(13 * MEBIBYTE, 14 * MEBIBYTE);
+        assertThat(lengths[3]).isGreaterThan(lengths[0] / 32);
+        assertThat(headroom.backlogs.totalBytes()).isLessThan(20 * MEBIBYTE);
     }
 
     @Test

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.storage;
+package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
 
@@ -20,8 +20,9 @@ public final class Headroom {
 
     /** For a node with this much heap. */
     public Headroom(final long heapBytes) {
-        backlogs = new Backlogs(heapBytes / 10);
-        copies = new StateCopies(heapBytes / 3);
-        work = new HeavyWork(heapBytes / 16);
+        final HeapShares shares = HeapShares.of(heapBytes);
+        backlogs = new Backlogs(shares.backlogs());
+        copies = new StateCopies(shares.copies());
+        work = new HeavyWork(shares.heavyWork());
     }
 }
