@@ -64,13 +64,8 @@
     <module>daemon</module>
     <module>testing/architecture</module>
     <module>testing/simulation-commands</module>
-    <module>packaging</module>
-    <module>testing/system-tests</module>
-    <module>testing/benchmarks</module>
-    <module>testing/tla</module>
     <module>examples</module>
     <module>examples/spring</module>
-    <module>testing/fuzz</module>
     <module>packaging/bom</module>
     <module>packaging/relocations</module>
   </modules>
@@ -90,12 +85,17 @@
     <!-- The quick tier; see the profiles full and slow. -->
     <excludedGroups>full,slow</excludedGroups>
     <cyclonedx.skip>true</cyclonedx.skip>
+    <!-- See the profile checks. -->
+    <spotless.check.skip>true</spotless.check.skip>
+    <enforcer.skip>true</enforcer.skip>
+    <!-- JVMs that run the tests of a module side by side. The other tiers have one, because they measure times. -->
+    <forkCount>2</forkCount>
     <!-- Short tests end before the optimising compiler would pay. Modules with long ones set 4. -->
     <totemic.compiler.level>1</totemic.compiler.level>
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
-    <pekko-http.version>1.3.0</pekko-http.version>
+    <pekko-http.version>1.4.2</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
     <scala.version>2.13.18</scala.version>
     <aeron.version>1.51.0</aeron.version>
@@ -103,7 +103,7 @@
     <jna.version>5.17.0</jna.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.5.38</logback.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
     <cron-utils.version>9.2.1</cron-utils.version>
     <pcollections.version>5.0.0</pcollections.version>
@@ -301,8 +301,6 @@
             <archive>
               <manifestEntries><Automatic-Module-Name>${module.name}</Automatic-Module-Name></manifestEntries>
             </archive>
-            <!-- These classes are empty, because no package has an annotation. -->
-            <excludes><exclude>**/package-info.class</exclude></excludes>
           </configuration>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
@@ -318,39 +316,9 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
-            <compilerId>javac-with-errorprone</compilerId>
-            <compilerArgs>
-              <arg>-Xlint:all,-processing,-options</arg>
-              <arg>-Xdoclint:all,-missing</arg>
-              <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <!-- else each shape of a concatenation is linked at run time, a tenth of a second of each start -->
-              <arg>-XDstringConcat=inline</arg>
-              <!-- what a processor generates, as JMH's does, is not ours to mend; @InlineMe would be another dependency for users -->
-              <arg>-Xep:MissingSummary:OFF</arg>
-              <arg>-Xep:StringSplitter:OFF</arg>
-              <arg>-Xep:NonApiType:OFF</arg>
-              <arg>-Xep:InlineMeSuggester:OFF</arg>
-              <arg>-Xep:ArrayRecordComponent:OFF</arg>
-              <arg>-Xep:AnnotateFormatMethod:OFF</arg>
-              <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
-            </compilerArgs>
+            <!-- else each shape of a concatenation is linked at run time, a tenth of a second of each start -->
+            <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
           </configuration>
-          <dependencies>
-            <!-- Apache-2.0. As a plugin of javac, Error Prone would be loaded and warmed up anew for each module. -->
-            <dependency>
-              <groupId>org.codehaus.plexus</groupId>
-              <artifactId>plexus-compiler-javac-errorprone</artifactId>
-              <version>2.15.0</version>
-            </dependency>
-            <dependency>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </dependency>
-          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -451,9 +419,61 @@
   </build>
 
   <profiles>
+    <!-- Lint, format, versions, packages and tools. Active if the variable CI is set. -->
+    <profile>
+      <id>checks</id>
+      <activation><property><name>env.CI</name></property></activation>
+      <modules><module>testing</module></modules>
+      <properties>
+        <spotless.check.skip>false</spotless.check.skip>
+        <enforcer.skip>false</enforcer.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerId>javac-with-errorprone</compilerId>
+              <compilerArgs>
+                <arg>-Xlint:all,-processing,-options</arg>
+                <arg>-Xdoclint:all,-missing</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-XDstringConcat=inline</arg>
+                <!-- what a processor generates, as JMH's does, is not ours to mend; @InlineMe would be another dependency for users -->
+                <arg>-Xep:MissingSummary:OFF</arg>
+                <arg>-Xep:StringSplitter:OFF</arg>
+                <arg>-Xep:NonApiType:OFF</arg>
+                <arg>-Xep:InlineMeSuggester:OFF</arg>
+                <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                <arg>-Xep:AnnotateFormatMethod:OFF</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
+              </compilerArgs>
+            </configuration>
+            <dependencies>
+              <!-- Apache-2.0. As a plugin of javac, Error Prone would be loaded and warmed up anew for each module. -->
+              <dependency>
+                <groupId>org.codehaus.plexus</groupId>
+                <artifactId>plexus-compiler-javac-errorprone</artifactId>
+                <version>2.15.0</version>
+              </dependency>
+              <dependency>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </dependency>
+            </dependencies>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Only compiles and packs, as the launcher does on first use; with -Dmaven.test.skip. -->
     <profile>
       <id>quick</id>
+      <modules><module>testing</module></modules>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
@@ -466,7 +486,7 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <compilerId>javac</compilerId>
-              <compilerArgs><arg>-XDstringConcat=inline</arg></compilerArgs>
+              <compilerArgs combine.self="override"><arg>-XDstringConcat=inline</arg></compilerArgs>
             </configuration>
           </plugin>
         </plugins>
@@ -475,9 +495,11 @@
     <!-- The tests that mvn verify leaves out, and the SBOM. They may need root and the packages that .ci/run lists. -->
     <profile>
       <id>full</id>
+      <modules><module>testing</module></modules>
       <properties>
         <groups>full</groups>
         <totemic.test.pages/>
+        <forkCount>1</forkCount>
         <excludedGroups>slow</excludedGroups>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
@@ -485,9 +507,11 @@
     <!-- All scenarios on real processes. -->
     <profile>
       <id>slow</id>
+      <modules><module>testing</module></modules>
       <properties>
         <groups>slow</groups>
         <totemic.test.pages/>
+        <forkCount>1</forkCount>
         <excludedGroups/>
       </properties>
     </profile>
@@ -495,8 +519,10 @@
          CONTRIBUTING.md has the commands. -->
     <profile>
       <id>release</id>
+      <modules><module>testing</module></modules>
       <properties>
         <cyclonedx.skip>false</cyclonedx.skip>
+        <enforcer.skip>false</enforcer.skip>
         <altDeploymentRepository>release::file://${maven.multiModuleProjectDirectory}/target/release</altDeploymentRepository>
       </properties>
       <build>
