@@ -9,6 +9,7 @@ import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.supervise.Guard;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.protocol.Shown;
@@ -121,7 +122,7 @@ public final class LockCommand implements Callable<Integer> {
 
     private int runWith(final ClientBuilder builder) throws IOException, InterruptedException, ExecutionException {
         // These take long to start, so they come before the lease.
-        final LeaseGuard guard = LeaseGuard.start();
+        final Guard guard = Guard.start("lock");
         final LockedRun run = new LockedRun(guard);
         try (TotemicClient client = builder.connect()) {
             // A signal during the wait withdraws the request, which would otherwise delay those behind it.

@@ -7,6 +7,7 @@ package io.totemic.daemon.shell;
 import io.totemic.async.Deadline;
 import io.totemic.client.HeldLock;
 import io.totemic.daemon.process.HangupSignal;
+import io.totemic.daemon.supervise.Guard;
 import io.totemic.daemon.supervise.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,11 +30,11 @@ final class LockedRun {
     private static final Duration REAP_INTERVAL = Duration.ofSeconds(5);
     private static final Duration KILLED_WITHIN = Duration.ofSeconds(5);
 
-    private final LeaseGuard guard;
+    private final Guard guard;
     private final ProcessTree tree;
     private final Set<String> signals = ConcurrentHashMap.newKeySet();
 
-    LockedRun(final LeaseGuard guard) {
+    LockedRun(final Guard guard) {
         this.guard = guard;
         tree = new ProcessTree(guard.process());
     }
@@ -68,7 +69,7 @@ final class LockedRun {
         builder.environment().put(guard.mark(), "1");
         final List<String> arguments = new ArrayList<>(command);
         arguments.add(0, guard.directory().toString());
-        return tree.start(builder, LeaseGuard.GATE, arguments);
+        return tree.start(builder, Guard.GATE, arguments);
     }
 
     private boolean awaitEnd(final Process process, final Supplier<Duration> lease)

@@ -5,56 +5,107 @@
 package io.totemic.daemon.supervise;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
- * A small process that kills the command if this process ends without having done so, for example by SIGKILL. The
- * operating system then closes the pipe between the two.
+ * A small process that kills the command when this one ends, or stands still beyond its lease. Deadlines are times of
+ * {@code /proc/uptime}, so that a pause before one is passed on cannot extend it.
  */
-record Guard(Process process) {
+public record Guard(Process process, Path directory, String mark) {
 
-    /** The argument is the directory of the heartbeat pipe. It is removed in any case. */
+    /**
+     * Starts the command. This notes the process group and then looks for the directory, and the guard removes the
+     * directory and then reads the note. So either the guard finds the command, or the command never starts.
+     */
+    public static final String GATE = "echo $$ >\"$1/group\" && [ -d \"$1\" ] && shift && exec \"$@\"";
+
+    /** Processes that have left the group are found by the mark in their environment. */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
-            while read -r next; do group=$next; done
-            [ "$group" = none ] || kill -s KILL -- "-$group"
-            rm -f "$1/heartbeat"
-            rmdir "$1"
+            exec 3<>"$1/group"
+            limit=()
+            while read -r "${limit[@]}" word number || { ended=$?; false; }; do
+                case $word in
+                    group) guarded=$number; continue ;;
+                    until) deadline=$number ;;
+                    *) kill -s "$word" -- "-$number" || kill -s "$word" "$number" ;;
+                esac
+                read -r now _ </proc/uptime
+                ((left = deadline - 10#${now/./}, left = left < 1 ? 1 : left))
+                limit=(-t "$((left / 100)).$((left / 10 % 10))$((left % 10))")
+            done
+            rm -rf "$1"
+            { [ -n "$guarded" ] || read -r guarded <&3; } && kill -s KILL -- "-$guarded"
+            for _ in {1..100}; do
+                marked=$(printf '%s\\n' /proc/[0-9]*/environ | xargs grep -lsF "$2=")
+                [ -n "$marked" ] || break
+                for file in $marked; do kill -s KILL "${file//[^0-9]/}"; done
+            done
+            ((ended == 1))
             """;
 
-    /** Starts a guard that has nothing to kill yet. */
-    static Guard start(final Path directory) throws IOException {
-        // In a session of its own, so that Ctrl-C does not reach it.
-        final Guard guard =
-                new Guard(new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "totemic-guard", directory.toString())
-                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start());
-        guard.release();
-        return guard;
+    private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final long TICK_MS = 10;
+    private static final long ENDED_WITHIN_S = 10;
+
+    /** Starts a guard that has no deadline yet. It also kills each process that has {@link #mark} as a variable. */
+    public static Guard start(final String command) throws IOException {
+        final Path directory = Files.createTempDirectory("totemic-" + command + "-");
+        final String mark = "UNDER_TOTEMIC_LOCK_" + UUID.randomUUID().toString().replace("-", "");
+        // In a session of its own, so that Ctrl-Z does not reach it.
+        final ProcessBuilder builder = new ProcessBuilder(
+                        "setsid", "bash", "-c", SCRIPT, "totemic-guard", directory.toString(), mark)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // Variables such as TMOUT and SHELLOPTS would change what the script does.
+        builder.environment().keySet().retainAll(Set.of("PATH"));
+        return new Guard(builder.start(), directory, mark);
     }
 
-    /** From now on, kill this process group. */
-    void protect(final long processGroup) throws IOException {
-        say(Long.toString(processGroup));
+    /** Moves the deadline to {@code grace} after the end of the lease. Returns false if that is too late. */
+    public boolean renew(final Supplier<Duration> lease, final Duration grace) throws IOException {
+        final long now =
+                Long.parseLong(Files.readString(UPTIME).split(" ", 2)[0].replace(".", ""));
+        final Duration left = lease.get();
+        return !left.isZero() && say("until " + (now + left.plus(grace).toMillis() / TICK_MS));
     }
 
-    /** The process group has ended. */
-    void release() throws IOException {
-        say("none");
+    /** Names the process group of a command that has not passed the {@link #GATE}; empty when that has ended. */
+    void protect(final String group) throws IOException {
+        if (!say("group " + group)) {
+            throw new IOException("the guard of the command has ended");
+        }
     }
 
-    private void say(final String line) throws IOException {
-        final OutputStream pipe = process.getOutputStream();
-        pipe.write((line + "\n").getBytes(StandardCharsets.US_ASCII));
-        pipe.flush();
+    /** Has a signal sent to a process group, which Java cannot do. */
+    public void signal(final String name, final long group) {
+        say(name + " " + group);
     }
 
-    /** Ends the guard, as the end of this process would. */
-    void end() throws IOException {
-        process.getOutputStream().close();
-        process.onExit().join();
+    private boolean say(final String line) {
+        try {
+            process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.US_ASCII));
+            process.getOutputStream().flush();
+            return true;
+        } catch (final IOException ended) {
+            return false;
+        }
+    }
+
+    /** Kills what is left of the command. Returns false if the guard has acted or ended before. */
+    public boolean end() throws InterruptedException {
+        try {
+            process.getOutputStream().close();
+        } catch (final IOException ended) {
+            return false;
+        }
+        return process.waitFor(ENDED_WITHIN_S, TimeUnit.SECONDS) && process.exitValue() == 0;
     }
 }

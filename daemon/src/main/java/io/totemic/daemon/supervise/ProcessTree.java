@@ -28,7 +28,7 @@ public final class ProcessTree {
     /** Starts a process in a group and session of its own, which the guard knows before {@code command} runs. */
     Process startGuarded(final Guard by, final ProcessBuilder builder, final List<String> command) throws IOException {
         final Process process = start(builder, "read -r go && exec \"$@\" </dev/null", command);
-        by.protect(process.pid());
+        by.protect(Long.toString(process.pid()));
         process.getOutputStream().write('\n');
         process.getOutputStream().close();
         return process;

@@ -12,7 +12,6 @@ import io.totemic.supervision.core.SupervisionSettings;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -73,10 +72,9 @@ final class Supervisor {
     /** Returns the exit status when the supervision has ended. No process of the command is left then. */
     int run() throws IOException, InterruptedException {
         try {
-            final Path directory = Files.createTempDirectory("totemic-supervise-");
-            guard = Guard.start(directory);
+            guard = Guard.start("supervise");
             try {
-                supervise(directory);
+                supervise(guard.directory());
             } finally {
                 guard.end();
             }
@@ -132,7 +130,7 @@ final class Supervisor {
         if (hasRunEnded && isGone) {
             run = null;
             lookAtNs = Supervision.NEVER_NS;
-            guard.release();
+            guard.protect("");
             core.onGone(nowNs(), effects);
         } else {
             lookAtNs = nowNs() + (hasRunEnded ? STOPPING_LOOK_NS : RUNNING_LOOK_NS);
