@@ -114,12 +114,12 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
                 : Change.of(key.bytes(), Condition.ANY, Change.Action.PUT, encode(values, value));
     }
 
-    static <T> Bytes encode(final PayloadCodec<T> codec, final T value) {
+    public static <T> Bytes encode(final PayloadCodec<T> codec, final T value) {
         final byte[] bytes = codec.encode(value);
         return Bytes.of(codec instanceof SerializedPayloads<T> ? bytes : bytes.clone());
     }
 
-    static <T> T decode(final PayloadCodec<T> codec, final Bytes bytes) {
+    public static <T> T decode(final PayloadCodec<T> codec, final Bytes bytes) {
         return codec.decode(
                 codec instanceof SerializedPayloads<T>
                         ? bytes.content()

@@ -35,9 +35,12 @@ public final class Refusals {
                 : new NotDone<>(Reason.NOT_QUORATE, "there is no quorum on this node");
     }
 
-    /** What a call with that answer fails with. */
-    public static NotDoneException failure(final Answer<?> answer, final Role role) {
-        return failure(of(answer, role));
+    /** The result in that answer. Throws {@link NotDoneException} if it has none. */
+    public static <T> T resultOf(final Answer<T> answer, final Role role) {
+        if (answer instanceof ReplicatedStateMachine.Done<T> done) {
+            return done.result();
+        }
+        throw failure(of(answer, role));
     }
 
     public static NotDoneException failure(final NotDone<?, ?> notDone) {
@@ -61,12 +64,12 @@ public final class Refusals {
     }
 
     /** Makes a call that runs a codec. If that throws, the future fails. */
-    static <T> CompletionStage<T> unlessUnsendable(final Supplier<CompletionStage<T>> call) {
+    public static <T> CompletionStage<T> unlessUnsendable(final Supplier<CompletionStage<T>> call) {
         try {
             return call.get();
         } catch (final RuntimeException ofCodec) {
             final Reply<T> refused = new Reply<>();
-            refused.fail(failure(of(ofCodec)));
+            refused.fail(ofCodec instanceof NotDoneException ? ofCodec : failure(of(ofCodec)));
             return refused;
         }
     }

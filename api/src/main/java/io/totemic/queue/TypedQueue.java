@@ -6,6 +6,7 @@ package io.totemic.queue;
 
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
+import io.totemic.map.EntryCodec;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -29,7 +30,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
             implements DeadJob<T> {
         @Override
         public T value() {
-            return codec.decode(bytes.content().clone());
+            return EntryCodec.decode(codec, bytes);
         }
 
         @Override
@@ -87,9 +88,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     private CompletionStage<Optional<Place>> add(final String id, final T value, final Due due, final String schedule) {
         Objects.requireNonNull(value, "value");
         try {
-            // A codec may return an array that its caller goes on using.
-            final Bytes encoded =
-                    Refusals.encoded(() -> Bytes.of(codec.encode(value).clone()));
+            final Bytes encoded = Refusals.encoded(() -> EntryCodec.encode(codec, value));
             return store.put(new NewJob(id, encoded, due.delayS, due.atMs, schedule));
         } catch (final IllegalArgumentException wrong) {
             return CompletableFuture.failedFuture(new NotDoneException(Reason.REFUSED, wrong.getMessage()));

@@ -6,12 +6,10 @@ package io.totemic.topic;
 
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.Reply;
-import io.totemic.map.NotDoneException;
+import io.totemic.map.EntryCodec;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
-import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Objects;
@@ -39,23 +37,12 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     public CompletionStage<Place> publish(final String key, final T value) {
         final Bytes encodedKey = StoredEvent.keyOf(Objects.requireNonNull(key, "key"));
         Objects.requireNonNull(value, "value");
-        try {
-            return store.publish(
-                    encodedKey, TopicStore.checked(Refusals.encoded(() -> Bytes.of(unshared(codec.encode(value))))));
-        } catch (final NotDoneException unsendable) {
-            final Reply<Place> refused = new Reply<>();
-            refused.fail(unsendable);
-            return refused;
-        }
+        return Refusals.unlessUnsendable(
+                () -> store.publish(encodedKey, TopicStore.checked(EntryCodec.encode(codec, value))));
     }
 
     private T decode(final Bytes value) {
-        return Objects.requireNonNull(codec.decode(unshared(value.content())), "the codec has returned null");
-    }
-
-    /** A codec of the application may keep or return its array. */
-    private byte[] unshared(final byte[] bytes) {
-        return codec instanceof SerializedPayloads<T> ? bytes : bytes.clone();
+        return Objects.requireNonNull(EntryCodec.decode(codec, value), "the codec has returned null");
     }
 
     @Override

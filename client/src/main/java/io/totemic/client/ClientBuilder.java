@@ -4,16 +4,12 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.wire.TlsSocket;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +20,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 
 /** The settings of a {@link TotemicClient}. Only the token is required. */
 public final class ClientBuilder {
@@ -92,21 +87,8 @@ public final class ClientBuilder {
      * @throws IllegalArgumentException if it cannot be read, or has no certificate
      */
     public ClientBuilder caFile(final Path file) {
-        try (InputStream pem = Files.newInputStream(file)) {
-            final KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, null);
-            for (final Certificate each :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                store.setCertificateEntry(String.valueOf(store.size()), each);
-            }
-            if (store.size() == 0) {
-                throw new IllegalArgumentException(file + " must contain a certificate in PEM format");
-            }
-            final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(store);
-            final SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return sslContext(context);
+        try {
+            return sslContext(TlsSocket.trusting(file));
         } catch (final IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(file + " must be a readable certificate in PEM format: " + e, e);
         }

@@ -4,6 +4,8 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.wire.HttpReply;
+import io.totemic.client.wire.TlsSocket;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -15,7 +17,6 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -51,10 +52,7 @@ final class HttpConnection implements AutoCloseable {
     }
 
     private Socket secured(final SSLSocketFactory tls, final int port) throws IOException {
-        final SSLSocket socket = (SSLSocket) tls.createSocket(tcp, url.getHost(), port, true);
-        final SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
+        final SSLSocket socket = TlsSocket.checkingNames(tls.createSocket(tcp, url.getHost(), port, true));
         socket.startHandshake();
         return socket;
     }

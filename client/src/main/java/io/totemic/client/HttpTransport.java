@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.async.DaemonThreads;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.RealTimeTransport;
 import io.totemic.client.wire.WireJson;

@@ -7,6 +7,8 @@ package io.totemic.calls;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.async.Reply;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
 import io.totemic.memory.CallPool;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +70,19 @@ public final class PendingCalls {
         T of(Cause cause, String explanation);
     }
 
+    /** What a call fails with that the actor has not answered; {@code ifInterrupted} if it stopped meanwhile. */
+    public static <T> Fallback<T> notDone(final Reason ifInterrupted) {
+        return (cause, explanation) -> {
+            throw new NotDoneException(
+                    switch (cause) {
+                        case FULL -> Reason.NOT_READY;
+                        case ENDED -> Reason.REFUSED;
+                        case INTERRUPTED -> ifInterrupted;
+                    },
+                    explanation);
+        };
+    }
+
     /** One call. The service answers it even if the caller has given up. */
     public final class Call<T> {
         private final Reply<T> reply;
@@ -122,7 +137,6 @@ public final class PendingCalls {
                     ifUnwanted.run();
                 }
             });
-            admitFromLine();
         }
 
         private boolean complete(final Supplier<T> answer) {
@@ -330,6 +344,7 @@ public final class PendingCalls {
     private synchronized boolean take(final Call<?> call) {
         final boolean isFirst = unanswered.remove(call);
         unansweredBytes -= isFirst ? call.bytes : 0;
+        admitFromLine();
         return isFirst;
     }
 

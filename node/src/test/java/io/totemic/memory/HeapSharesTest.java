@@ -4,6 +4,12 @@
  */
 package io.totemic.memory;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 final class HeapSharesTest {
 
     /** The manual asks for a heap of 256 MiB at least, of which a collector may keep a thirtieth for itself. */

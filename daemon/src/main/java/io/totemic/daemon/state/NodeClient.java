@@ -6,8 +6,8 @@ package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.client.wire.TlsSocket;
 import io.totemic.config.SmallFile;
-import io.totemic.management.status.TlsSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

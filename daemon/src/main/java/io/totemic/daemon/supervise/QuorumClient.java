@@ -7,10 +7,12 @@ package io.totemic.daemon.supervise;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.async.DaemonThreads;
+import io.totemic.client.wire.HttpReply;
 import io.totemic.management.status.NodeQuestion;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.HttpURLConnection;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,13 +55,13 @@ final class QuorumClient {
         }
     }
 
-    private QuorumAnswer read(final NodeQuestion.Answer response) {
-        if (!response.isSuccess()) {
+    private QuorumAnswer read(final HttpReply response) {
+        if (response.status() != HttpURLConnection.HTTP_OK) {
             return QuorumAnswer.unknown("the node answers with HTTP status " + response.status());
         }
         final JsonNode answer;
         try {
-            answer = json.readTree(response.body());
+            answer = json.readTree(response.text());
         } catch (final IOException malformed) {
             return QuorumAnswer.unknown("the node does not answer with JSON");
         }

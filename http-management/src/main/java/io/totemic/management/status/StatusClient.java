@@ -4,6 +4,8 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.client.wire.HttpReply;
+import io.totemic.client.wire.TlsSocket;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The command {@code totemic status}: prints the page that the node on this host writes.
@@ -119,7 +122,7 @@ public final class StatusClient {
         final boolean isColoured = !isJson && isTerminal();
         try {
             final String path = "/cluster/status?format=" + (isJson ? JSON : isColoured ? COLOUR : TEXT);
-            final NodeQuestion.Answer answer = node.startsWith(HTTPS)
+            final HttpReply answer = node.startsWith(HTTPS)
                     ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path)
                     : NodeQuestion.ask(node, path);
             print(
@@ -127,7 +130,7 @@ public final class StatusClient {
                             ? Shown.json(answer.success().stripTrailing())
                                     + (answer.success().endsWith("\n") ? "\n" : "")
                             : answer.success());
-            return statusOf(answer.header(LEVEL));
+            return statusOf(answer.fields().getOrDefault(LEVEL.toLowerCase(Locale.ROOT), ""));
         } catch (final IOException unreachable) {
             return printAbsence(unreachable.getMessage(), isColoured);
         }

@@ -68,7 +68,6 @@ final class ServiceProtocolsTest {
                         "NotJoined",
                         "ForClient",
                         "Attach",
-                        "CallGrowing",
                         "CallDraft",
                         "Abandoned",
                         "CallDestroy",

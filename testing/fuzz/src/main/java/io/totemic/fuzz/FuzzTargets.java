@@ -6,7 +6,7 @@ package io.totemic.fuzz;
 
 import io.totemic.aeron.AssemblerTarget;
 import io.totemic.aeron.DatagramTarget;
-import io.totemic.client.HttpReplyTarget;
+import io.totemic.client.wire.HttpReplyTarget;
 import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;

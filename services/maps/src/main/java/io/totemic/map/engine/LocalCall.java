@@ -158,7 +158,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
         try {
             return new Sent<>(
                     calls.pending()
-                            .callBlocking(bytes, deadline, MapCalls.<T>fallback(ifUnanswered), call -> calls.actor()
+                            .callBlocking(bytes, deadline, PendingCalls.<T>notDone(ifUnanswered), call -> calls.actor()
                                     .tell(message.apply(call, interest))),
                     interest,
                     ifUnanswered);

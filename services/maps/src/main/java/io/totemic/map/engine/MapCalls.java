@@ -16,7 +16,6 @@ import io.totemic.map.EncodedWrites;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
-import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap;
@@ -153,7 +152,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
 
     @Override
     public Reply<Done> destroy() {
-        final PendingCalls.Fallback<Done> failing = fallback(Reason.UNKNOWN);
+        final PendingCalls.Fallback<Done> failing = PendingCalls.notDone(Reason.UNKNOWN);
         return pending.call(
                 0,
                 (cause, explanation) ->
@@ -165,10 +164,8 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     }
 
     private static Done doneOrThrow(final ReplicatedStateMachine.Answer<Void> answer) {
-        if (answer instanceof ReplicatedStateMachine.Done<Void>) {
-            return Done.getInstance();
-        }
-        throw Refusals.failure(Refusals.of(answer, Role.SERVING));
+        Refusals.resultOf(answer, Role.SERVING);
+        return Done.getInstance();
     }
 
     @Override
@@ -192,7 +189,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         if (map == null) {
             return pending.call(
                     0,
-                    fallback(Reason.NOT_READY),
+                    PendingCalls.notDone(Reason.NOT_READY),
                     call -> actor.tell(new MapSignal.CallRead<>(
                             false, call.reply(), reply -> call.answer(() -> result.apply(orThrow(reply))))));
         }
@@ -216,7 +213,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     public <T> Reply<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
         return pending.call(
                 codec == null ? 0 : writes.get().bytes(),
-                fallback(Reason.UNKNOWN),
+                PendingCalls.notDone(Reason.UNKNOWN),
                 call -> actor.tell(new MapSignal.CallWrite<>(
                         writes,
                         MapSignal.Writer.FUTURE,
@@ -229,7 +226,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
         return pending.call(
                 0,
-                MapCalls.<T>fallback(Reason.UNKNOWN),
+                PendingCalls.<T>notDone(Reason.UNKNOWN),
                 call -> actor.tell(
                         new MapSignal.CallUpdate<>(key, scope(), call.reply(), new Update<>(call, function, null))));
     }
@@ -252,18 +249,5 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     /** The same entries, no longer in force. */
     static <K, V> Snapshot<K, V> suspended(final Snapshot<K, V> map) {
         return new Snapshot<>(map.state(), map.place(), Role.SUSPENDED, map.codec());
-    }
-
-    /** What a call fails with that the actor has not answered; {@code ifInterrupted} if the map stopped meanwhile. */
-    static <T> PendingCalls.Fallback<T> fallback(final Reason ifInterrupted) {
-        return (cause, explanation) -> {
-            throw new NotDoneException(
-                    switch (cause) {
-                        case FULL -> Reason.NOT_READY;
-                        case ENDED -> Reason.REFUSED;
-                        case INTERRUPTED -> ifInterrupted;
-                    },
-                    explanation);
-        };
     }
 }

@@ -5,13 +5,13 @@
 package io.totemic.map.engine;
 
 import io.totemic.async.Reply;
+import io.totemic.calls.PendingCalls;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.Reason;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
-import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
@@ -21,8 +21,6 @@ import java.util.concurrent.CompletionStage;
  * the map. The caller bounds its calls, and ends one early by cancelling its {@code interest}. Safe from any thread.
  */
 final class ProxyMap {
-    /** The map at one place in the order. */
-    record Moment(MapContent state, Place place) {}
 
     private final MapCalls<?, ?> calls;
 
@@ -46,22 +44,13 @@ final class ProxyMap {
     }
 
     /** A read that follows all earlier writes of this node. */
-    CompletionStage<Moment> read(final Reply<?> interest) {
-        return read(calls, interest);
-    }
-
-    private static <K, V> CompletionStage<Moment> read(final MapCalls<K, V> calls, final Reply<?> interest) {
-        return calls.pending().callBlockingWithoutLimit(MapCalls.fallback(Reason.NOT_READY), call -> calls.actor()
-                .tell(new MapSignal.CallRead<>(
-                        true, interest, reply -> call.answer(() -> momentOf(MapCalls.orThrow(reply))))));
-    }
-
-    private static Moment momentOf(final Snapshot<?, ?> map) {
-        return new Moment(map.state(), map.place());
+    CompletionStage<Snapshot<?, ?>> read(final Reply<?> interest) {
+        return calls.pending().callBlockingWithoutLimit(PendingCalls.notDone(Reason.NOT_READY), call -> calls.actor()
+                .tell(new MapSignal.CallRead<>(true, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
     CompletionStage<MapResult> write(final EncodedWrites writes, final Reply<?> interest) {
-        return calls.pending().callBlockingWithoutLimit(MapCalls.fallback(Reason.UNKNOWN), call -> calls.actor()
+        return calls.pending().callBlockingWithoutLimit(PendingCalls.notDone(Reason.UNKNOWN), call -> calls.actor()
                 .tell(new MapSignal.CallWrite<>(
                         () -> writes,
                         MapSignal.Writer.UNCOUNTED,

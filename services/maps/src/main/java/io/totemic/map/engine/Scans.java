@@ -9,6 +9,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Stored;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class Scans {
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LIFE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private record Cursor(String map, ProxyMap.Moment moment, long begunNs, long usedNs) {}
+    private record Cursor(String map, Snapshot<?, ?> moment, long begunNs, long usedNs) {}
 
     private final SchedulerClock clock;
     private final Map<String, Cursor> cursors = new HashMap<>();
@@ -41,7 +42,7 @@ final class Scans {
         this.clock = clock;
     }
 
-    synchronized Answer begin(final Call.Scan call, final ProxyMap.Moment moment) {
+    synchronized Answer begin(final Call.Scan call, final Snapshot<?, ?> moment) {
         return page(call, moment, clock.nowNs());
     }
 
@@ -52,7 +53,7 @@ final class Scans {
                 .map(cursor -> page(call, cursor.moment, cursor.begunNs));
     }
 
-    private Answer page(final Call.Scan call, final ProxyMap.Moment moment, final long begunNs) {
+    private Answer page(final Call.Scan call, final Snapshot<?, ?> moment, final long begunNs) {
         final Bytes prefix =
                 call.prefix() == null ? Bytes.of(new byte[0]) : call.prefix().bytes();
         final Bytes after = call.after() == null ? null : call.after().bytes();

@@ -16,7 +16,7 @@ import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.engine.Draft;
-import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.replicated.engine.ReplicatedService;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -88,7 +88,7 @@ final class LocalConsumers {
     }
 
     private final ActorRef<QueueSignal> self;
-    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final Consumer<QueueCommand> send;
     private final Map<Long, Local> byNumber = new LinkedHashMap<>();
     private final Map<JobClaim, CompletableFuture<Boolean>> verdicts = new LinkedHashMap<>();
@@ -97,7 +97,7 @@ final class LocalConsumers {
 
     LocalConsumers(
             final ActorRef<QueueSignal> self,
-            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final Consumer<QueueCommand> send) {
         this.self = self;
         this.replica = replica;

@@ -27,7 +27,7 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.engine.Draft;
-import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import java.time.InstantSource;
@@ -59,7 +59,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     private final QueueMachine machine;
     private final InstantSource clock;
-    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final ActorRef<QueueSignal> actor;
     private final Semaphore consumers = new Semaphore(CONSUMERS_MAX);
     private final AtomicLong lastConsumer = new AtomicLong();
@@ -76,7 +76,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
         clock = settings.clock().orElseGet(() -> services.resources().wallClock());
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
                 .durable();
-        replica = new OpenReplica<>(
+        replica = new ReplicatedService<>(
                 node,
                 ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),
                 this::onChange);
@@ -192,18 +192,18 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     @Override
     public boolean isClosed() {
-        return replica.service().isClosed();
+        return replica.isClosed();
     }
 
     @Override
     public void close() {
-        if (replica.service().refuseCalls()) {
+        if (replica.refuseCalls()) {
             actor.tell(new QueueSignal.Close());
         }
     }
 
     @Override
     public CompletionStage<?> whenStopped() {
-        return replica.service().whenStopped();
+        return replica.whenStopped();
     }
 }

@@ -16,7 +16,7 @@ import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
-import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -44,7 +44,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     }
 
     private final TimerScheduler<QueueSignal> timers;
-    private final OpenReplica<QueueState, QueueCommand, QueueResult> replica;
+    private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final AtomicBoolean isReviewDue;
     private final ActorRef<QueueSignal> self;
     private final LocalConsumers consumers;
@@ -56,7 +56,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
 
     static Behavior<QueueSignal> create(
             final TotemicNode node,
-            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
             final AtomicBoolean isReviewDue) {
         return WholeSteps.only(Behaviors.setup(context ->
@@ -67,7 +67,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             final ActorContext<QueueSignal> context,
             final TimerScheduler<QueueSignal> timers,
             final TotemicNode node,
-            final OpenReplica<QueueState, QueueCommand, QueueResult> replica,
+            final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
             final AtomicBoolean isReviewDue) {
         super(context);
@@ -99,7 +99,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
                     consumers.onStopped();
                     user.close();
                     // After a failure of this actor, the replica must not stay with consumers that nobody runs.
-                    replica.service().close();
+                    replica.close();
                     return this;
                 })
                 .build();
@@ -160,7 +160,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         }
         if (hasEnded) {
             consumers.onStopped();
-        } else if (isServing && !(stage == Stage.DRAINED && replica.service().isClosed())) {
+        } else if (isServing && !(stage == Stage.DRAINED && replica.isClosed())) {
             consumers.onState(now.view().state(), now.view().self());
             timekeeper
                     .onState(now.view().state())
@@ -172,8 +172,8 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         }
         if (stage == Stage.DRAINED) {
             user.letGo();
-            if (replica.service().isClosed()) {
-                replica.service().close();
+            if (replica.isClosed()) {
+                replica.close();
             }
         }
         return this;
@@ -194,12 +194,11 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     }
 
     private void send(final QueueCommand command) {
-        replica.service()
-                .submit(
-                        new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command)),
-                        answer -> self.tell(
-                                answer instanceof ReplicatedStateMachine.Done<QueueResult> done
-                                        ? new QueueSignal.Answered(command, Optional.of(done.result()))
-                                        : new QueueSignal.NotConfirmed(command)));
+        replica.submit(
+                new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command)),
+                answer -> self.tell(
+                        answer instanceof ReplicatedStateMachine.Done<QueueResult> done
+                                ? new QueueSignal.Answered(command, Optional.of(done.result()))
+                                : new QueueSignal.NotConfirmed(command)));
     }
 }

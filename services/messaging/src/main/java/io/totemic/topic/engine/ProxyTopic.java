@@ -10,7 +10,6 @@ import io.totemic.calls.ServiceEnd;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
-import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.memory.StateLimit;
@@ -18,11 +17,10 @@ import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedType;
-import io.totemic.replicated.Role;
 import io.totemic.replicated.Usage;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
-import io.totemic.replicated.engine.OpenReplica;
+import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.From;
@@ -56,7 +54,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
     private final AtomicBoolean isWakeDue = new AtomicBoolean();
-    private final OpenReplica<TopicState, TopicCommand, TopicResult> replica;
+    private final ReplicatedService<TopicState, TopicCommand, TopicResult> replica;
 
     /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
     private volatile TopicState served;
@@ -78,7 +76,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
                 Usage.CALLS);
         // The actor may report a state before the field is set.
         synchronized (this) {
-            replica = new OpenReplica<>(node, type, this::onObserved);
+            replica = new ReplicatedService<>(node, type, this::onObserved);
             wanted.ifPresent(this::configure);
         }
         whenStopped().thenRun(this::tellFollowers);
@@ -137,7 +135,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
 
     private void configure(final Retention retention) {
         isConfiguring = true;
-        replica.service().submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
+        replica.submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
     }
 
     private synchronized void onConfigured(final ReplicatedStateMachine.Answer<TopicResult> answer) {
@@ -214,14 +212,12 @@ public final class ProxyTopic implements TopicStore, OpenState {
             return CompletableFuture.completedFuture(state.page(after, prefix));
         }
         // Only the latest state tells whether this replica lags, or the place is not of this topic.
-        return replica.service()
-                .read()
-                .thenApply(answer -> {
-                    if (answer instanceof ReplicatedStateMachine.Done<TopicState> latest) {
-                        return latest.result().page(after, prefix);
+        return replica.read()
+                .thenApply(latest -> latest.page(after, prefix))
+                .whenComplete((page, failure) -> {
+                    if (failure != null) {
+                        wakeAfterRoundTrip();
                     }
-                    wakeAfterRoundTrip();
-                    throw Refusals.failure(answer, Role.CATCHING_UP);
                 })
                 .toCompletableFuture();
     }
@@ -229,7 +225,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
     /** A read also fails while the replica is only busy, and on a quiet topic nothing else would have it repeated. */
     private void wakeAfterRoundTrip() {
         if (obstacle().isEmpty() && !isWakeDue.getAndSet(true)) {
-            replica.service().submit(Draft.of(new TopicCommand.FindEnd()), answer -> {
+            replica.submit(Draft.of(new TopicCommand.FindEnd()), answer -> {
                 isWakeDue.set(false);
                 tellFollowers();
             });
@@ -264,17 +260,17 @@ public final class ProxyTopic implements TopicStore, OpenState {
 
     @Override
     public boolean isClosed() {
-        return replica.service().isClosed();
+        return replica.isClosed();
     }
 
     @Override
     public void close() {
-        replica.service().close();
+        replica.close();
         tellFollowers();
     }
 
     @Override
     public CompletionStage<Done> whenStopped() {
-        return replica.service().whenStopped();
+        return replica.whenStopped();
     }
 }

@@ -104,7 +104,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         memory.update(state);
         memory.incoming.set(core.incomingBytes() + (isDecoding ? decodingBytes : 0));
         // A further snapshot counts as a backlog, so that it arrives no faster than the one before it is decoded.
-        memory.unapplied.set(core.heldBackHeapBytes() + waitingBytes + (isDecoding ? core.incomingBytes() : 0));
+        memory.unapplied.set(
+                core.rounds().heldBackHeapBytes() + waitingBytes + (isDecoding ? core.incomingBytes() : 0));
         if (!isDecoding && memory.unapplied.isTooLong()) {
             core.onShortOfMemory(out);
         }

@@ -57,7 +57,7 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
     }
 
     private String ofShortage(final Replica core) {
-        if (core.lacksOnlyARing()) {
+        if (core.rounds().lacksOnlyARing()) {
             return "the replicas that have returned count again on the next ring, which they are asking for";
         }
         final NodeSet away = awaitedNodes(core);
@@ -96,11 +96,11 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
         if (core.isAside()) {
             return ASIDE;
         }
-        if (core.isAwaitingIdentity()) {
-            return "the state belongs to cluster " + core.replicaSet().cluster()
+        if (core.rounds().isAwaitingIdentity()) {
+            return "the state belongs to cluster " + core.rounds().replicaSet().cluster()
                     + ", and the nodes do not agree that this is theirs: start more of them";
         }
-        return core.isBesideOlderBuild()
+        return core.rounds().isBesideOlderBuild()
                 ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
                 : "the replicas are agreeing on the most recent state, or it is being transferred"
                         + core.sickNodes().stream()
@@ -119,7 +119,7 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
                 .orElse("Restart this node");
         return switch (disowned.misfit()) {
             case FOREIGN ->
-                state + " belongs to cluster " + core.replicaSet().cluster() + ", but this is cluster "
+                state + " belongs to cluster " + core.rounds().replicaSet().cluster() + ", but this is cluster "
                         + disowned.cluster() + ". " + remedy;
             case UNRELATED -> state + " has nothing to do with the state of the other nodes. " + remedy;
             case AHEAD -> state + " was in force on a later ring than " + core.ring() + ". Restart this node";

@@ -10,7 +10,6 @@ import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
-import io.totemic.memory.StateBudget;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -18,14 +17,12 @@ import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.ReadOrdered;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
-import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaSignal.Attach;
 import io.totemic.replicated.engine.ReplicaSignal.CallDestroy;
 import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
-import io.totemic.replicated.engine.ReplicaSignal.CallGrowing;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.replicated.engine.ReplicaSignal.Close;
 import io.totemic.replicated.engine.ReplicaSignal.ForClient;
@@ -55,14 +52,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private final ReplicaClient<S, C, R> client;
     private final Audience<S, C, R> audience;
     private final List<Attach<S, C, R>> handles = new ArrayList<>();
-    private final ReplicatedType<S, C, R> type;
-    private final StateBudget budget;
     private final HeldLocks locks;
     private final CallbackBatches answers;
     private View<S> view;
     private Optional<Observation<S>> observed = Optional.empty();
-    /** By how much the pending commands may make the state grow. */
-    private long growthBytes;
 
     static <S, C, R> Behavior<Command<S, C, R>> create(final TotemicNode node, final ReplicatedType<S, C, R> type) {
         return WholeSteps.only(Behaviors.setup(
@@ -75,8 +68,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             final TotemicNode node,
             final ReplicatedType<S, C, R> type) {
         super(context);
-        this.type = type;
-        budget = NodeServices.of(node).budget();
+
         locks = NodeServices.of(node).resources().heldLocks();
         audience = new Audience<>(context);
         answers = CallbackBatches.of(context.getSystem());
@@ -136,8 +128,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             read.replyTo().tell(view);
         } else if (message instanceof CallRead<S, C, R> read) {
             client.read(true, read.client());
-        } else if (message instanceof CallGrowing<S, C, R> call) {
-            executeIfRoom(call);
+
         } else if (message instanceof ReplicaSignal.CallDraft<S, C, R> call) {
             final ActorRef<Command<S, C, R>> self = getContext().getSelf();
             final long number = call.draft().addTo(client, call.scope(), call.client());
@@ -160,19 +151,5 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             client.closing().handOver();
         }
         return client.closing().isOver() ? Behaviors.stopped() : this;
-    }
-
-    private void executeIfRoom(final CallGrowing<S, C, R> call) {
-        final long usedBytes =
-                InspectableMachine.footprintOf(type.machine(), view.state()).heapBytes();
-        if (call.bytes() > 0 && usedBytes + growthBytes + call.bytes() > budget.roomFor(type.group())) {
-            call.client().accept(new TryAgain<>(budget.onBudgetFull(type.group())));
-            return;
-        }
-        growthBytes += call.bytes();
-        client.add(new Request.Fixed<>(call.command(), call.bytes(), true, call.scope(), answer -> {
-            growthBytes -= call.bytes();
-            call.client().accept(answer);
-        }));
     }
 }

@@ -431,7 +431,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void publish() {
         final S shown = clients.state();
-        final boolean isDurable = resources.kept().isPresent() ? core.isDurable() : settings.isDurable();
+        final boolean isDurable = resources.kept().isPresent() ? core.rounds().isDurable() : settings.isDurable();
         resources
                 .registration()
                 .show(isDurable || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
@@ -508,7 +508,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     @Override
     public void multicast(final ReplicaEffect.Multicast effect) {
-        line.multicast(effect.message(), core.confirmation());
+        line.multicast(effect.message(), core.rounds().confirmation());
     }
 
     @Override
@@ -558,7 +558,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     @Override
     public void storeLife(final ReplicaEffect.StoreLife effect) {
         lives.note(new LifeStore.Life(
-                effect.life(), effect.ringSeq(), core.replicaSet().cluster()));
+                effect.life(), effect.ringSeq(), core.rounds().replicaSet().cluster()));
     }
 
     @Override

@@ -121,7 +121,7 @@ final class ReplicaReport {
         switch (standing) {
             case SERVING -> REPLICA.info("{}: serving on ring {}", group, core.ring());
             case CATCHING_UP ->
-                REPLICA.atLevel(core.isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
+                REPLICA.atLevel(core.rounds().isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
                         .log("{}: catching up, {}", group, reason);
             case FORGOTTEN -> {
                 REPLICA.atLevel(isFirstStart() || isDormant() ? Level.INFO : Level.WARN)

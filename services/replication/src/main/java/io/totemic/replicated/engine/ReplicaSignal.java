@@ -117,9 +117,6 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
     record Attach<S, C, R>(PendingCalls calls, Consumer<ServiceEnd> close, Consumer<Observation<S>> observer)
             implements ReplicaSignal<S, C, R> {}
 
-    record CallGrowing<S, C, R>(C command, long bytes, LockScope scope, Consumer<Answer<R>> client)
-            implements ReplicaSignal<S, C, R> {}
-
     record CallDraft<S, C, R>(Draft<S, C> draft, LockScope scope, Reply<?> interest, Consumer<Answer<R>> client)
             implements ReplicaSignal<S, C, R> {}
 

@@ -12,40 +12,42 @@ import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
-import io.totemic.replicated.ReplicatedStateMachine.Refused;
-import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
-import io.totemic.replicated.ReplicatedStateMachine.Unknown;
 import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.spi.NodeServices;
-import java.util.Objects;
+import io.totemic.spi.OpenState;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * What the facade of a replicated type calls. CONTRIBUTING.md has an example. Safe from any thread. Every future
- * completes with an {@link Answer}, on a thread that may block.
+ * completes on a thread that may block, and fails with {@code NotDoneException} if its call was not done.
  */
 @InternalApi
-public final class ReplicatedService<S, C, R> {
+public final class ReplicatedService<S, C, R> implements OpenState {
     private final ActorRef<Command<S, C, R>> actor;
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
     private final HeldLocks locks;
+    private final Supplier<Optional<String>> obstacle;
+    private volatile Optional<Observation<S>> latest = Optional.empty();
 
-    /** Starts the replica of this node, which is not ready until that replica serves. */
-    public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type) {
-        this(node, type, observation -> {});
-    }
-
-    /** The observer sees confirmed states, though not each one. It runs on the actor, and must only pass them on. */
-    public ReplicatedService(
-            final TotemicNode node, final ReplicatedType<S, C, R> type, final Consumer<Observation<S>> observer) {
+    /**
+     * Starts the replica of this node, which is not ready until that replica serves.
+     *
+     * @param onChange runs on the actor when {@link #latest} has changed, and must only pass that on
+     */
+    public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type, final Runnable onChange) {
         final NodeServices services = NodeServices.of(node);
         locks = services.resources().heldLocks();
         final Runnable unexpect = services.registry().expect(type.group());
@@ -56,30 +58,42 @@ public final class ReplicatedService<S, C, R> {
         };
         calls.callBackOn(services.callbacks());
         calls.shareMemory(services.budget().calls());
+        obstacle = () -> services.registry().reasonOf(type.group());
+        final Consumer<Observation<S>> observer = observation -> {
+            latest = Optional.of(observation);
+            onChange.run();
+        };
         calls.connect(actor, new ReplicaSignal.Attach<>(calls, this::end, observer), RepeatingActor.STOPPED);
     }
 
-    /**
-     * Has the command executed once, after the earlier commands of this node.
-     *
-     * @param growthBytes by how much the state may grow; the answer is {@code TryAgain} if the budget lacks that room
-     */
-    public CompletionStage<Answer<R>> execute(final C command, final long growthBytes) {
-        Objects.requireNonNull(command, "command");
-        final long bytes = Math.max(0, growthBytes);
-        return call(
-                bytes, (interest, client) -> new ReplicaSignal.CallGrowing<>(command, bytes, locks.scope(), client));
+    /** The last confirmed state, and the role of the replica; empty before it has started. */
+    public Optional<Observation<S>> latest() {
+        return latest;
     }
 
-    /** The same for a command that carries its own limit. A caller who gives up withdraws it, unless it was sent. */
-    public CompletionStage<Answer<R>> execute(final Draft<S, C> draft) {
+    @Override
+    public Optional<String> obstacle() {
+        return role() == Role.SERVING ? Optional.empty() : obstacle.get().or(() -> Optional.of("it is starting"));
+    }
+
+    /** A new state has forgotten nothing. */
+    private Role role() {
+        return latest.map(now -> now.isNew() ? Role.CATCHING_UP : now.view().role())
+                .orElse(Role.SUSPENDED);
+    }
+
+    /**
+     * Has the command executed once, after the earlier commands of this node. A caller who gives up withdraws it,
+     * unless it was sent. A result that needs its place must contain it, because a repetition has a later one.
+     */
+    public CompletionStage<R> execute(final Draft<S, C> draft) {
         return call(
                 draft.bytes(),
                 (interest, client) -> new ReplicaSignal.CallDraft<>(draft, locks.scope(), interest, client));
     }
 
     /** The same for a command that only finds something out, and so may outlive a lock of this node. */
-    public CompletionStage<Answer<R>> inquire(final C command) {
+    public CompletionStage<R> inquire(final C command) {
         return call(
                 0,
                 (interest, client) ->
@@ -94,28 +108,30 @@ public final class ReplicatedService<S, C, R> {
         actor.tell(new ReplicaSignal.CallDraft<>(draft, LockScope.NONE, new Reply<>(), client));
     }
 
+    @Override
     public boolean isClosed() {
         return calls.isRefusing();
     }
 
+    @Override
     public CompletionStage<Done> whenStopped() {
         return calls.whenStopped();
     }
 
     /** A linearizable read, which follows the earlier commands of this node. It is not repeated. */
-    public CompletionStage<Answer<S>> read() {
+    public CompletionStage<S> read() {
         return call(0, (interest, client) -> new CallRead<>(true, false, (answer, isLatest) -> client.accept(answer)));
     }
 
     /** Erases the state on all nodes, and closes it there. */
-    public CompletionStage<Answer<Void>> destroy() {
+    public CompletionStage<Void> destroy() {
         return call(0, ReplicaSignal.CallDestroy::new);
     }
 
-    /** Completes when other nodes have the state, and the replica has stopped. */
-    public CompletionStage<Done> close() {
+    /** The replica stops when other nodes have the state. */
+    @Override
+    public void close() {
         end(RepeatingActor.STOPPED);
-        return calls.whenStopped();
     }
 
     /** The first half of closing, after which the service can still {@link #submit}. False if it was done before. */
@@ -136,15 +152,12 @@ public final class ReplicatedService<S, C, R> {
         actor.tell(new ReplicaSignal.Close<>());
     }
 
-    private <T> CompletionStage<Answer<T>> call(
+    private <T> CompletionStage<T> call(
             final long bytes, final BiFunction<Reply<?>, Consumer<Answer<T>>, Command<S, C, R>> message) {
-        return calls.<Answer<T>>call(
+        return calls.<T>call(
                 bytes,
-                (cause, explanation) -> switch (cause) {
-                    case FULL -> new TryAgain<>(explanation);
-                    case ENDED -> new Refused<>(explanation);
-                    case INTERRUPTED -> new Unknown<>(explanation);
-                },
-                call -> actor.tell(message.apply(call.reply(), answer -> call.answer(() -> answer))));
+                PendingCalls.notDone(Reason.UNKNOWN),
+                call -> actor.tell(
+                        message.apply(call.reply(), answer -> call.answer(() -> Refusals.resultOf(answer, role())))));
     }
 }

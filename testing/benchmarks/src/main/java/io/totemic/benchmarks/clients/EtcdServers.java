@@ -8,8 +8,8 @@ import io.totemic.systemtests.clients.Credentials;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Three servers of etcd on the loopback address, with TLS for clients and between them. */
 final class EtcdServers extends Cluster {
@@ -39,26 +39,10 @@ final class EtcdServers extends Cluster {
     @Override
     public NodeProcess startNode(final int node) {
         final String url = servers(firstPort).get(node - 1);
-        final String peers = nodes(NODES).stream()
-                .map(each -> "n" + each + "=" + peerUrl(each))
-                .collect(Collectors.joining(","));
-        return start(
-                node,
-                List.of(
-                        Commands.OWN_SCHEDULING_GROUP,
-                        "setpriv",
-                        "--pdeathsig=KILL",
-                        program,
-                        "--name=n" + node,
-                        "--logger=zap",
-                        "--log-level=error",
-                        "--listen-peer-urls=" + peerUrl(node),
-                        "--initial-advertise-peer-urls=" + peerUrl(node),
-                        "--initial-cluster=" + peers,
-                        "--peer-auto-tls",
-                        "--listen-client-urls=" + url,
-                        "--advertise-client-urls=" + url,
-                        "--cert-file=" + Credentials.CERTIFICATE,
-                        "--key-file=" + Credentials.KEY));
+        final List<String> command = new ArrayList<>(List.of(Commands.OWN_SCHEDULING_GROUP));
+        command.addAll(Commands.etcd(program, node, NODES, this::peerUrl, url));
+        command.addAll(List.of("--logger=zap", "--log-level=error", "--peer-auto-tls"));
+        command.addAll(List.of("--cert-file=" + Credentials.CERTIFICATE, "--key-file=" + Credentials.KEY));
+        return start(node, command);
     }
 }

@@ -18,14 +18,14 @@ import java.util.List;
 import java.util.Optional;
 
 /** A simulated cluster of three, in which some nodes are keepers from each of their starts. */
-final class KeptCluster {
+public final class KeptCluster {
 
     static final Duration SOON = Duration.ofSeconds(2);
     static final Duration A_WHILE = Duration.ofSeconds(15);
-    static final String MAP = "totemic.map/it";
+    public static final String MAP = "totemic.map/it";
     static final MapSettings<String, String> IN_MEMORY =
             MapSettings.of(String.class, String.class).withTimeout(Duration.ofSeconds(12));
-    static final MapSettings<String, String> DURABLE = IN_MEMORY.durable();
+    public static final MapSettings<String, String> DURABLE = IN_MEMORY.durable();
 
     private final SimulatedCluster cluster;
     private final ServicePerNode<Optional<Keeper>> keepers;

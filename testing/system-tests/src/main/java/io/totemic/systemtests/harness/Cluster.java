@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -260,6 +261,21 @@ public abstract class Cluster implements AutoCloseable {
             }
         } catch (final IOException | UncheckedIOException refused) {
             System.err.println(directory + " cannot be removed: " + refused.getMessage());
+        }
+    }
+
+    /** Waits for a condition of these nodes. Fails with the complaint if one of them ends, or the time is over. */
+    protected final void awaitWhileAlive(final List<Integer> nodes, final String complaint, final BooleanSupplier holds)
+            throws InterruptedException {
+        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(limitS);
+        while (!holds.getAsBoolean()) {
+            for (final int node : nodes) {
+                if (!process(node).isAlive() || System.nanoTime() - endNs > 0) {
+                    throw new ScenarioFailure(complaint + " on " + nodes + ". Node " + node
+                            + process(node).lastOutput());
+                }
+            }
+            Thread.sleep(100);
         }
     }
 }

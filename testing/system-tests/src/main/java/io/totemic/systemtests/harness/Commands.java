@@ -12,6 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Command lines: of JVMs like this one, and of tools of the system. */
 public final class Commands {
@@ -68,5 +71,27 @@ public final class Commands {
     /** The exit status of a command, -1 if it could not be run. */
     public static int status(final List<String> command) throws InterruptedException {
         return run(command, Path.of(".")).status();
+    }
+
+    /** One of so many servers of etcd, which ends with this process. */
+    public static List<String> etcd(
+            final String program,
+            final int node,
+            final int nodes,
+            final IntFunction<String> peerUrl,
+            final String url) {
+        final String peers = IntStream.rangeClosed(1, nodes)
+                .mapToObj(each -> "n" + each + "=" + peerUrl.apply(each))
+                .collect(Collectors.joining(","));
+        return List.of(
+                "setpriv",
+                "--pdeathsig=KILL",
+                program,
+                "--name=n" + node,
+                "--listen-peer-urls=" + peerUrl.apply(node),
+                "--initial-advertise-peer-urls=" + peerUrl.apply(node),
+                "--initial-cluster=" + peers,
+                "--listen-client-urls=" + url,
+                "--advertise-client-urls=" + url);
     }
 }

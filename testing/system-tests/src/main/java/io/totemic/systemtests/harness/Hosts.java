@@ -5,6 +5,7 @@
 package io.totemic.systemtests.harness;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Where the nodes of a cluster run: on addresses of the loopback interface, or each in a network namespace. */
 public interface Hosts extends AutoCloseable {
@@ -51,4 +52,9 @@ public interface Hosts extends AutoCloseable {
     /** Removes what was set up. */
     @Override
     default void close() {}
+
+    /** This command, to be run on the host of this node. */
+    default List<String> on(final int node, final List<String> command) {
+        return Stream.concat(in(node).stream(), command.stream()).toList();
+    }
 }

@@ -10,14 +10,12 @@ import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
-import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -69,16 +67,7 @@ final class KeptSite extends Cluster {
 
     /** Waits until the map serves on these nodes, all on one ring. */
     void awaitServing(final List<Integer> nodes) throws InterruptedException {
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_S);
-        while (!isServing(nodes)) {
-            for (final int node : nodes) {
-                if (!process(node).isAlive() || System.nanoTime() - endNs > 0) {
-                    throw new ScenarioFailure("the map does not serve on " + nodes + ". Node " + node
-                            + process(node).lastOutput());
-                }
-            }
-            Thread.sleep(100);
-        }
+        awaitWhileAlive(nodes, "the map does not serve", () -> isServing(nodes));
     }
 
     private boolean isServing(final List<Integer> nodes) {

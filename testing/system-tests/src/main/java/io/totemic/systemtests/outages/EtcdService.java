@@ -8,12 +8,11 @@ import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Three servers of etcd at its defaults, without TLS. The victim is always the leader. */
 final class EtcdService extends Service {
@@ -40,30 +39,12 @@ final class EtcdService extends Service {
                 node,
                 each -> new NodeProcess(
                         node,
-                        on(node, Commands.java(EtcdClient.class.getName(), url(node, CLIENT_PORT))),
+                        hosts.on(node, Commands.java(EtcdClient.class.getName(), url(node, CLIENT_PORT))),
                         directory()));
-        return start(
-                node,
-                on(
-                        node,
-                        List.of(
-                                "setpriv",
-                                "--pdeathsig=KILL",
-                                "etcd",
-                                "--name=n" + node,
-                                "--data-dir=" + dataDirectory(node),
-                                "--listen-peer-urls=" + url(node, PEER_PORT),
-                                "--initial-advertise-peer-urls=" + url(node, PEER_PORT),
-                                "--listen-client-urls=" + url(node, CLIENT_PORT),
-                                "--advertise-client-urls=" + url(node, CLIENT_PORT),
-                                "--initial-cluster="
-                                        + nodes(NODES).stream()
-                                                .map(each -> "n" + each + "=" + url(each, PEER_PORT))
-                                                .collect(Collectors.joining(",")))));
-    }
-
-    private List<String> on(final int node, final List<String> command) {
-        return Stream.concat(hosts.in(node).stream(), command.stream()).toList();
+        final List<String> command = new ArrayList<>(
+                Commands.etcd("etcd", node, NODES, each -> url(each, PEER_PORT), url(node, CLIENT_PORT)));
+        command.add("--data-dir=" + dataDirectory(node));
+        return start(node, hosts.on(node, command));
     }
 
     private String url(final int node, final int port) {

@@ -129,7 +129,7 @@ final class Site extends Cluster {
     public NodeProcess startNode(final int node) {
         return start(
                 node,
-                on(
+                hosts.on(
                         node,
                         Commands.totemic(
                                 "node",
@@ -151,7 +151,7 @@ final class Site extends Cluster {
         // Of two class paths, the later one counts.
         start(
                 node,
-                on(
+                hosts.on(
                         node,
                         Commands.java(
                                 "-cp",
@@ -166,17 +166,13 @@ final class Site extends Cluster {
                         flagsAndClass, List.of(fileOf(node, ".hocon").toString()), further)
                 .flatMap(List::stream)
                 .toArray(String[]::new);
-        start(node, on(node, Commands.java(words)));
+        start(node, hosts.on(node, Commands.java(words)));
     }
 
     void killAll() throws InterruptedException {
         for (final int node : running()) {
             kill(node);
         }
-    }
-
-    private List<String> on(final int node, final List<String> command) {
-        return Stream.concat(hosts.in(node).stream(), command.stream()).toList();
     }
 
     /** A command for the application on this node. */
@@ -189,7 +185,8 @@ final class Site extends Cluster {
     /** A command of {@code totemic} on this host, with single blanks in its output. */
     Question tool(final int node, final String line) {
         return new Question("node " + node + ", totemic " + line, () -> {
-            final Commands.Output output = Commands.run(on(node, Commands.totemic(line.split(" ", -1))), directory());
+            final Commands.Output output =
+                    Commands.run(hosts.on(node, Commands.totemic(line.split(" ", -1))), directory());
             return output.text().replaceAll("\\s+", " ") + " (status " + output.status() + ")";
         });
     }

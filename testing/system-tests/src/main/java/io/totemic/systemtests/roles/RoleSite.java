@@ -9,14 +9,11 @@ import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
-import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Three hosts, each with a {@link RoleApplication} or the daemon of an earlier build. */
 final class RoleSite extends Cluster {
@@ -39,29 +36,28 @@ final class RoleSite extends Cluster {
 
     @Override
     public NodeProcess startNode(final int node) {
-        return startOn(
+        return start(
                 node,
-                Commands.java(
-                        RoleApplication.class.getName(),
-                        hosts.address(node),
-                        ALL.stream().map(hosts::address).collect(Collectors.joining(","))));
+                hosts.on(
+                        node,
+                        Commands.java(
+                                RoleApplication.class.getName(),
+                                hosts.address(node),
+                                ALL.stream().map(hosts::address).collect(Collectors.joining(",")))));
     }
 
     void startEarlier(final int node, final Path home) {
-        startOn(
+        start(
                 node,
-                List.of(
-                        home.resolve("totemic").toString(),
-                        "node",
-                        "--config",
-                        "corosync.conf",
-                        "--node-id",
-                        String.valueOf(node)));
-    }
-
-    private NodeProcess startOn(final int node, final List<String> command) {
-        return start(
-                node, Stream.concat(hosts.in(node).stream(), command.stream()).toList());
+                hosts.on(
+                        node,
+                        List.of(
+                                home.resolve("totemic").toString(),
+                                "node",
+                                "--config",
+                                "corosync.conf",
+                                "--node-id",
+                                String.valueOf(node))));
     }
 
     /** The workloads for which the listener of this node was last told this. */
@@ -77,17 +73,8 @@ final class RoleSite extends Cluster {
     /** Waits until these nodes have equal shares of the active roles and, if there are several, of the standbys. */
     void awaitBalance(final List<Integer> nodes) throws InterruptedException {
         final int share = RoleApplication.WORKLOADS.size() / nodes.size();
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT_S);
-        while (!nodes.stream()
+        awaitWhileAlive(nodes, "the roles are not balanced", () -> nodes.stream()
                 .allMatch(node -> workOf(node, RoleApplication.ACTIVE).size() == share
-                        && workOf(node, RoleApplication.STANDBY).size() == (nodes.size() > 1 ? share : 0))) {
-            for (final int node : nodes) {
-                if (!process(node).isAlive() || System.nanoTime() - endNs > 0) {
-                    throw new ScenarioFailure("the roles are not balanced on " + nodes + ". Node " + node
-                            + process(node).lastOutput());
-                }
-            }
-            Thread.sleep(100);
-        }
+                        && workOf(node, RoleApplication.STANDBY).size() == (nodes.size() > 1 ? share : 0)));
     }
 }

@@ -86,6 +86,11 @@ public final class Replica {
         this.self = self;
     }
 
+    /** What the members have agreed on. Only its questions are public. */
+    public Rounds rounds() {
+        return rounds;
+    }
+
     /** The version of the state. */
     public Version version() {
         return rounds.version();
@@ -128,24 +133,9 @@ public final class Replica {
         return rounds.following().awaitsLeases();
     }
 
-    /** Whether the state is known to be durable, whatever this replica is set to. */
-    public boolean isDurable() {
-        return rounds.isDurable();
-    }
-
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
     public boolean isNew() {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
-    }
-
-    /** How requests are to be sent now. */
-    public Confirmation confirmation() {
-        return rounds.confirmation();
-    }
-
-    /** The cluster and the nodes of the state. */
-    public ReplicaSet replicaSet() {
-        return rounds.replicaSet();
     }
 
     /** Whether there is a quorum provider. */
@@ -153,24 +143,9 @@ public final class Replica {
         return ring.hasProvider();
     }
 
-    /** Whether the state is durable, and a node of the ring would answer commands without waiting for the disks. */
-    public boolean isBesideOlderBuild() {
-        return rounds.isBesideOlderBuild();
-    }
-
-    /** Whether the round waits because the state names a cluster, and the ring is not known to be a part of that. */
-    public boolean isAwaitingIdentity() {
-        return rounds.isAwaitingIdentity();
-    }
-
     /** Whether the replica serves, and all members are set to leased reads. */
     public boolean allowsLeasedReads() {
         return standing == Standing.SERVING && rounds.agreement().hasLeasedReads();
-    }
-
-    /** Whether the members have too few states that count, but will have enough on the next ring. */
-    public boolean lacksOnlyARing() {
-        return rounds.lacksOnlyARing();
     }
 
     /** Whether the others continue without this replica, because it has not responded. */
@@ -480,11 +455,6 @@ public final class Replica {
     /** The length of the chunks of a state that this replica has received so far. */
     public long incomingBytes() {
         return catchUp.incomingBytes();
-    }
-
-    /** About the memory of the commands that wait for a state. */
-    public long heldBackHeapBytes() {
-        return rounds.heldBackHeapBytes();
     }
 
     /** The node has no room for more of those commands. */

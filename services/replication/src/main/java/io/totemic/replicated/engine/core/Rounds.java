@@ -22,7 +22,7 @@ import java.util.List;
  * The rounds in which replicas agree on a state; see {@link Replica}. {@link RoundInput} has the table of the phases,
  * {@link Agreement} decides, and {@link History} applies the entries that follow.
  */
-final class Rounds {
+public final class Rounds {
 
     private final GroupMember self;
     private final ReplicaSettings settings;
@@ -93,7 +93,8 @@ final class Rounds {
         return following;
     }
 
-    boolean isDurable() {
+    /** Whether the state is known to be durable, whatever this replica is set to. */
+    public boolean isDurable() {
         return durability.isDurable();
     }
 
@@ -117,7 +118,8 @@ final class Rounds {
         return phase.isUndecided() || (phase.hasChosen() && agreement.hasTooFewCopies());
     }
 
-    ReplicaSet replicaSet() {
+    /** The cluster and the nodes of the state. */
+    public ReplicaSet replicaSet() {
         return custody.set();
     }
 
@@ -130,11 +132,13 @@ final class Rounds {
         return hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
     }
 
-    boolean isBesideOlderBuild() {
+    /** Whether the state is durable, and a node of the ring would answer commands without waiting for the disks. */
+    public boolean isBesideOlderBuild() {
         return durability.isDurable() && ring.configuration() != null && !ring.has(Capability.DURABLE_STATE);
     }
 
-    boolean isAwaitingIdentity() {
+    /** Whether the round waits because the state names a cluster, and the ring is not known to be a part of that. */
+    public boolean isAwaitingIdentity() {
         return agreement != null && hasDataOfStrangeCluster(agreement.roster());
     }
 
@@ -162,7 +166,7 @@ final class Rounds {
     }
 
     /** A leased read relies on its node having received every write that was answered. */
-    Confirmation confirmation() {
+    public Confirmation confirmation() {
         return isServed() && ring.has(Capability.STOP_AT_GAPS) && isOrdered() && !agreement.hasLeasedReads()
                 ? Confirmation.of(durability.isDurable(), custody.set(), nodesInForce)
                 : Confirmation.BY_ALL;
@@ -350,7 +354,8 @@ final class Rounds {
         }
     }
 
-    long heldBackHeapBytes() {
+    /** About the memory of the commands that wait for a state. */
+    public long heldBackHeapBytes() {
         return held.heapBytes();
     }
 
@@ -638,7 +643,8 @@ final class Rounds {
         return members.indexOf(self) == 0;
     }
 
-    boolean lacksOnlyARing() {
+    /** Whether the members have too few states that count, but will have enough on the next ring. */
+    public boolean lacksOnlyARing() {
         return phase == Phase.LACKING_RING && !ring.isTransitional();
     }
 

@@ -1,0 +1,65 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** A node that grants a lease of a second once, and never renews it. */
+final class ClientLocksTest {
+
+    private final PlayedNode node = new PlayedNode(Call.VERSION);
+    private final TotemicClient client = TotemicClient.over(node);
+
+    private HeldLock lock() {
+        node.answers = call -> call instanceof Call.Acquire acquire
+                ? new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, new Place(1, 1), 1_000, null)
+                : new Answer.Done();
+        node.runFor(Duration.ofMillis(100));
+        final var granted = client.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
+        node.runFor(Duration.ofMillis(100));
+        return granted.getNow(Optional.empty()).orElseThrow();
+    }
+
+    @Test
+    void shouldCountALeaseFromItsRequest() {
+        final HeldLock held = lock();
+        final var suspended = held.whenSuspended();
+        assertThat(held.remaining()).isEqualTo(Duration.ofMillis(900));
+
+        node.runFor(Duration.ofMillis(900));
+        assertThat(held.isHeld()).isFalse();
+        assertThat(suspended).isCompleted();
+    }
+
+    @Test
+    void shouldHoldAWriteBackWhileItsLockIsInDoubt() {
+        lock();
+        node.runFor(Duration.ofSeconds(1));
+        client.map("stock", String.class, String.class).put("a", "b");
+        node.runFor(Duration.ofSeconds(3));
+
+        assertThat(node.received(Call.Write.class)).isEmpty();
+    }
+
+    @Test
+    void shouldKeepItsSessionOpenUntilTheHolderHasLetGo() {
+        final HeldLock held = lock();
+        client.closeAsync();
+        node.runFor(Duration.ofSeconds(2));
+        assertThat(node.received(Call.CloseSession.class)).isEmpty();
+
+        held.close();
+        node.runFor(Duration.ofSeconds(1));
+        assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+    }
+}

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport;
+import io.totemic.client.wire.WireJson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** One server in virtual time, whose answers a test decides. Calls and answers pass through JSON. */
+final class PlayedNode implements Transport {
+
+    private static final WireJson CALLS = new WireJson(List.of());
+
+    private record Timer(long dueNs, long number, Runnable task) {}
+
+    /** All calls but heartbeats, as they have arrived. */
+    final List<Call> received = new ArrayList<>();
+
+    /** Gives null for a call whose connection breaks. */
+    Function<Call, Answer> answers = call -> new Answer.Done();
+
+    private final int version;
+    private final TreeSet<Timer> timers =
+            new TreeSet<>(Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
+    private long nowNs;
+    private long lastTimer;
+    private long lastStatus;
+
+    PlayedNode(final int version) {
+        this.version = version;
+    }
+
+    void runFor(final Duration time) {
+        final long endNs = nowNs + time.toNanos();
+        while (!timers.isEmpty() && timers.first().dueNs <= endNs) {
+            final Timer next = timers.pollFirst();
+            nowNs = next.dueNs;
+            next.task.run();
+        }
+        nowNs = endNs;
+    }
+
+    <T> List<T> received(final Class<T> type) {
+        return received.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    @Override
+    public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
+        final long delayMs = calls.get(0) instanceof Call.Heartbeat ? 500 : 10;
+        return schedule(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> onResponse.accept(respond(calls)));
+    }
+
+    private Response respond(final List<Call> calls) {
+        if (version == 1 && calls.get(0) instanceof Call.OpenSession open && open.version() != null) {
+            return new Failed(Failure.MALFORMED, "HTTP 400");
+        }
+        try {
+            final List<Answer> all = CALLS.decodeCalls(WireJson.encodeCalls(calls)).stream()
+                    .map(this::answer)
+                    .toList();
+            return all.contains(null)
+                    ? new Failed(Failure.UNKNOWN, "broken")
+                    : new Answered(WireJson.decodeAnswers(WireJson.encodeAnswers(all, true), calls.size()));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Answer answer(final Call call) {
+        if (call instanceof Call.Heartbeat) {
+            return new Answer.Status(++lastStatus, true, false, List.of(), List.of());
+        }
+        received.add(call);
+        return call instanceof Call.OpenSession
+                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version)
+                : answers.apply(call);
+    }
+
+    @Override
+    public List<String> servers() {
+        return List.of("played");
+    }
+
+    @Override
+    public long nowNs() {
+        return nowNs;
+    }
+
+    @Override
+    public Runnable schedule(final long delayNs, final Runnable task) {
+        final Timer timer = new Timer(nowNs + delayNs, ++lastTimer, task);
+        timers.add(timer);
+        return () -> timers.remove(timer);
+    }
+
+    @Override
+    public Executor callbacks() {
+        return task -> schedule(0, task);
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
+import io.totemic.map.Reason;
+import io.totemic.replicated.Place;
+import io.totemic.topic.From;
+import io.totemic.topic.TopicStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A client beside nodes of each version of the protocol. */
+final class VersionsTest {
+
+    private static final Place PLACE = new Place(1, 1);
+    private static final Duration A_WHILE = Duration.ofSeconds(5);
+
+    @ParameterizedTest
+    @CsvSource({"1,", "2, s"})
+    void shouldSendOnlyTheFieldsThatTheNodeKnows(final int version, final String session) {
+        final PlayedNode node = new PlayedNode(version);
+        node.answers = call -> new Answer.AtPlace(PLACE);
+        final var published =
+                TotemicClient.over(node).topic("news", String.class).publish("a", "b");
+        node.runFor(A_WHILE);
+
+        assertThat(published).isCompletedWithValue(PLACE);
+        assertThat(node.received(Call.Publish.class).get(0).session()).isEqualTo(session);
+    }
+
+    @Test
+    void shouldRefuseACallThatIsTooNewAndSendItsNeighbours() {
+        final PlayedNode node = new PlayedNode(1);
+        node.answers = call -> new Answer.Written(PLACE, false, null);
+        final var map = TotemicClient.over(node).map("stock", String.class, String.class);
+        final var fenced = map.fencedBy("lock", PLACE).put("a", "b").toCompletableFuture();
+        final var plain = map.put("a", "c");
+        node.runFor(A_WHILE);
+
+        assertThatThrownBy(() -> fenced.getNow(null)).hasMessageContaining("upgrade");
+        assertThat(plain).isCompletedWithValue(PLACE);
+        assertThat(node.received(Call.Write.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, NO_SUCH_STATE, true", "2, REFUSED, false", "2, OF_A_LATER_NODE, false", "1, , true"})
+    void shouldEndASubscriptionByTheCodeWhateverTheWordsAre(
+            final int version, final String code, final boolean isEnded) {
+        final PlayedNode node = new PlayedNode(version);
+        node.answers = call -> call instanceof Call.ReadEvents
+                ? new Answer.NotDone(Reason.REFUSED, code, "in other words")
+                : new Answer.Done();
+        TotemicClient.over(node).topic("news", String.class).subscribe(From.oldest(), "", (place, key, value) -> {});
+        node.runFor(A_WHILE);
+        node.received.clear();
+        node.runFor(A_WHILE);
+
+        assertThat(node.received(Call.ReadEvents.class).isEmpty()).isEqualTo(isEnded);
+    }
+
+    @Test
+    void shouldKeepTheSentenceThatClientsOfVersion1Compare() {
+        assertThat(new StateName(TopicStore.KIND, "news").absence())
+                .isEqualTo("topic news does not exist, or was destroyed");
+    }
+
+    @Test
+    void shouldExplainEachCodeInTheManual() throws IOException {
+        final String page = Files.readString(Path.of("../docs/reference/client-protocol.md"));
+        for (final Refusal code : Refusal.values()) {
+            assertThat(page).contains("| `" + code + "` | `" + code.because("").reason() + "` |");
+        }
+    }
+}

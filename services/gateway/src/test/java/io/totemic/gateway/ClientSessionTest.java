@@ -1,0 +1,88 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.map.EncodedKey;
+import io.totemic.map.data.Bytes;
+import io.totemic.spi.ClientRequests;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+final class ClientSessionTest {
+
+    private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final ClientSession session =
+            new ClientSession("s", ClientRequests.Session.NONE, new Watches(null, state -> {}), 0);
+
+    private CompletableFuture<Answer> heartbeat(final long waitMs) {
+        final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
+        final Question question = new Question(call, new CompletableFuture<>());
+        session.onHeartbeat(question, call, 0);
+        return question.answer();
+    }
+
+    private CompletableFuture<Answer> takeJobs() {
+        final Question question = new Question(new Call.TakeJobs("s", 1, 0, null), new CompletableFuture<>());
+        session.onWaiting(question, new ClientRequests.Waiting(null, () -> false, Answer.Done::new), 0);
+        return question.answer();
+    }
+
+    @Test
+    void shouldHoldAHeartbeatBackForFiveSecondsAtMost() {
+        final var answer = heartbeat(Long.MAX_VALUE);
+        session.review(true, false, 4 * SECOND_NS);
+        assertThat(answer).isNotDone();
+
+        session.review(true, false, 5 * SECOND_NS);
+        assertThat(answer).isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of()));
+    }
+
+    @Test
+    void shouldAnswerAReplacedHeartbeatWithItsCode() {
+        final var first = heartbeat(1_000);
+        assertThat(heartbeat(1_000)).isNotDone();
+
+        assertThat(((Answer.NotDone) first.getNow(null)).code()).isEqualTo("HEARTBEAT_REPLACED");
+    }
+
+    @Test
+    void shouldSayThatAnyKeyMayHaveChangedInsteadOfNotingTooMany() {
+        final var answer = heartbeat(1_000);
+        final Bytes key = Bytes.of(new byte[1]);
+        session.onChanged(1, key);
+        session.onChanged(2, Bytes.of(new byte[20_000]));
+        session.onChanged(2, key);
+        session.review(true, false, 0);
+
+        assertThat(((Answer.Status) answer.getNow(null)).changes())
+                .containsExactly(
+                        new Answer.Changed(1, List.of(EncodedKey.exactly(key))), new Answer.Changed(2, List.of()));
+    }
+
+    @Test
+    void shouldNotLetAConsumerKeepASessionAlive() {
+        final var answer = takeJobs();
+        session.review(true, false, 5 * SECOND_NS);
+
+        assertThat(answer).isCompletedWithValue(new Answer.Done());
+        assertThat(session.hasRunOut(9 * SECOND_NS)).isFalse();
+        assertThat(session.hasRunOut(10 * SECOND_NS)).isTrue();
+    }
+
+    @Test
+    void shouldAnswerAllWaitingCallsAtItsEnd() {
+        final var answers = List.of(heartbeat(1_000), takeJobs());
+        session.end();
+
+        assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Answer.SessionEnded);
+    }
+}
