@@ -66,6 +66,7 @@
     <module>testing/simulation-commands</module>
     <module>examples</module>
     <module>examples/spring</module>
+    <module>examples/new-type</module>
     <module>packaging/bom</module>
     <module>packaging/relocations</module>
   </modules>
