@@ -91,7 +91,7 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
     @Option(
             names = "--baseline",
             paramLabel = "COMMIT",
-            description = "Another build, which takes the place of the other systems in CLIENTS, EMBEDDED and DURABLE.")
+            description = "Another build, in place of the other systems in CLIENTS, EMBEDDED, MAPS and DURABLE.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -138,10 +138,18 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             }
             case EMBEDDED ->
                 compare(part, baseline().map(groups::embeddedBeside).orElseGet(groups::embedded));
-            case MAPS -> compare(part, maps.apply(3).inMemory());
+            case MAPS ->
+                compare(
+                        part,
+                        baseline()
+                                .map(home -> maps.apply(3).writesBeside(home, false))
+                                .orElseGet(maps.apply(3)::inMemory));
             case DURABLE ->
-                compare(part, baseline().map(maps.apply(3)::durableBeside).orElseGet(() -> maps.apply(3)
-                        .durable(Network.DIRECT)));
+                compare(
+                        part,
+                        baseline()
+                                .map(home -> maps.apply(3).writesBeside(home, true))
+                                .orElseGet(() -> maps.apply(3).durable(Network.DIRECT)));
             case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
             case DELAYED_MAPS -> compare(part, maps.apply(3).writesOver(Network.DELAYED));
             case DELAYED_DURABLE -> compare(part, maps.apply(3).durable(Network.DELAYED));

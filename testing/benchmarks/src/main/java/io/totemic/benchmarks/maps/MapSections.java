@@ -70,14 +70,16 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
                 samples -> writes(new RivalTable().of(samples, TOTEMIC, RAFT), "durable writes"));
     }
 
-    /** The durable writes of this build, beside those of the build in that directory. */
-    public Section durableBeside(final Path home) {
+    /** The writes of this build, beside those of the build in that directory. */
+    public Section writesBeside(final Path home, final boolean isDurable) {
         final MapEntrant.Plan plan = plan(Network.DIRECT, WRITES, LEADER_WRITES, SINGLE_WRITES);
         return new Section(
-                List.of(entrant(TOTEMIC, plan, true), new MapEntrant(BASELINE, plan, hosts -> cluster(
-                                TOTEMIC, hosts, true)
+                List.of(entrant(TOTEMIC, plan, isDurable), new MapEntrant(BASELINE, plan, hosts -> cluster(
+                                TOTEMIC, hosts, isDurable)
                         .ofBuild(home))),
-                samples -> writes(new RivalTable().of(samples, TOTEMIC, List.of(BASELINE)), "durable writes"));
+                samples -> writes(
+                        new RivalTable().of(samples, TOTEMIC, List.of(BASELINE)),
+                        isDurable ? "durable writes" : "writes"));
     }
 
     /** Only the writes of a map in memory. */
