@@ -96,7 +96,8 @@
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
-    <pekko-http.version>1.4.2</pekko-http.version>
+    <!-- The latest version of which pekko-http-spray-json can be had too. Pekko refuses to start with two versions. -->
+    <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
     <scala.version>2.13.18</scala.version>
     <aeron.version>1.51.0</aeron.version>
