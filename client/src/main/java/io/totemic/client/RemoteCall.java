@@ -9,8 +9,6 @@ import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
-import io.totemic.map.NotDoneException;
-import io.totemic.map.Reason;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
@@ -82,17 +79,9 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
             return future.get();
         } catch (final InterruptedException e) {
             future.cancel(false);
-            Thread.currentThread().interrupt();
-            throw new NotDoneException(Reason.UNKNOWN, "the thread was interrupted");
+            throw BlockingCall.interrupted();
         } catch (final ExecutionException e) {
-            if (e.getCause() instanceof NotDoneException notDone) {
-                // The stack of the caller says more than that of the connection.
-                throw (NotDoneException) notDone.fillInStackTrace();
-            }
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw e.getCause() instanceof RuntimeException thrown ? thrown : new CompletionException(e.getCause());
+            throw BlockingCall.rethrown(e.getCause());
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -72,8 +73,18 @@ public final class CallbackBatches implements Executor {
         return timer;
     }
 
+    /** Runs one step of the actor, and then passes on what that has submitted. */
+    public <T> T inStep(final Supplier<T> step) {
+        beginStep();
+        try {
+            return step.get();
+        } finally {
+            endStep();
+        }
+    }
+
     /** What this thread submits waits until {@link #endStep}. Called only by the actor. */
-    public void beginStep() {
+    void beginStep() {
         collector = Thread.currentThread();
     }
 
@@ -87,7 +98,7 @@ public final class CallbackBatches implements Executor {
     }
 
     /** Has the callbacks of the step run. */
-    public void endStep() {
+    void endStep() {
         collector = null;
         if (collected.isEmpty()) {
             return;

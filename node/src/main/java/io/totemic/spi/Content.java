@@ -12,9 +12,6 @@ import java.util.stream.Stream;
 /** An immutable state as operators see it. */
 public interface Content {
 
-    /** Only the application knows what it means. */
-    Content OPAQUE = new Lists(null, null, Map.of(), Map.of());
-
     /**
      * How the rows of a list are shown.
      *
@@ -28,7 +25,10 @@ public interface Content {
 
     /** The usual content. Each list lazily gives the rows at or after a position, in the order of their positions. */
     record Lists(Integer size, Long bytes, Map<String, Long> counts, Map<String, Function<String, Stream<Row>>> lists)
-            implements Content {}
+            implements Content {
+        /** Only the application knows what the state means. */
+        public static final Content NONE = new Lists(null, null, Map.of(), Map.of());
+    }
 
     /** The number of entries, jobs or the like; null if it is not known. */
     Integer size();

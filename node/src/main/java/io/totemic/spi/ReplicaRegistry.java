@@ -85,7 +85,7 @@ public final class ReplicaRegistry {
         private volatile List<SickNode> stalled = List.of();
         private volatile Consumer<Runnable> departureDeadline = giveUp -> {};
         private volatile Optional<Boolean> isDurable = Optional.empty();
-        private volatile Supplier<Content> content = () -> Content.OPAQUE;
+        private volatile Supplier<Content> content = () -> Content.Lists.NONE;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
 
         private Registration(final long number, final String group, final ActorRef<ReplicaCommand> replica) {
@@ -208,7 +208,7 @@ public final class ReplicaRegistry {
     public List<Inspection> inspect() {
         final Map<String, Inspection> all = new TreeMap<>();
         status().forEach(status ->
-                all.put(status.group(), new Inspection(status, Optional.empty(), Content.OPAQUE, false)));
+                all.put(status.group(), new Inspection(status, Optional.empty(), Content.Lists.NONE, false)));
         oldestByGroup()
                 .forEach((group, each) -> all.put(
                         group, new Inspection(each.status(), each.isDurable, each.content.get(), each.hasOnlyKeepers)));

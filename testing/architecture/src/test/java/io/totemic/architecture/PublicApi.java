@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 
 /**
  * What applications may rely on: the public types of the packages that the manual names, and every type of ours that
- * their signatures mention. Whatever is marked {@link InternalApi} is not part of it.
+ * their signatures mention. The engines are not part of it, nor is whatever is marked {@link InternalApi}.
  */
 final class PublicApi {
 
@@ -125,6 +125,7 @@ final class PublicApi {
 
     private static boolean isInternal(final Class<?> type) {
         return type.isAnnotationPresent(InternalApi.class)
+                || type.getPackageName().contains(".engine")
                 || (type.getEnclosingClass() != null && isInternal(type.getEnclosingClass()));
     }
 

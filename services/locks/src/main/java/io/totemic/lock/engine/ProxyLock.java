@@ -4,7 +4,6 @@
  */
 package io.totemic.lock.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
@@ -19,7 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * A request that a node makes for a client. The node holds the lock, and passes its certainty on as short leases. Safe
  * from any thread. Source: {@code docs/decisions/0112-clients.md}.
  */
-@InternalApi
 public final class ProxyLock {
     /** The longest lease of a client. Other nodes wait at least this long, so no build may ever raise it. */
     public static final Duration LEASE_MAX = Duration.ofSeconds(2);

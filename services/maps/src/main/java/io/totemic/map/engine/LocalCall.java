@@ -34,7 +34,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.agrona.LangUtil;
 
 /** A blocking call to the map of this node. */
 final class LocalCall<K, V> implements BlockingCall<K, V> {
@@ -163,7 +162,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
                     interest,
                     ifUnanswered);
         } catch (final InterruptedException e) {
-            throw interrupted();
+            throw BlockingCall.interrupted();
         }
     }
 
@@ -178,19 +177,9 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
             return sent.reply.join();
         } catch (final InterruptedException e) {
             sent.interest.cancel(false);
-            throw interrupted();
+            throw BlockingCall.interrupted();
         } catch (final CompletionException e) {
-            if (e.getCause() instanceof NotDoneException notDone) {
-                // The stack of the caller says more than that of the actor.
-                throw (NotDoneException) notDone.fillInStackTrace();
-            }
-            LangUtil.rethrowUnchecked(e.getCause());
-            throw e;
+            throw BlockingCall.rethrown(e.getCause());
         }
-    }
-
-    private static NotDoneException interrupted() {
-        Thread.currentThread().interrupt();
-        return new NotDoneException(Reason.UNKNOWN, "the thread was interrupted");
     }
 }

@@ -157,14 +157,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     @Override
     public Receive<Command<K, V>> createReceive() {
         return newReceiveBuilder()
-                .onAnyMessage(message -> {
-                    answers.beginStep();
-                    try {
-                        return onMessage(message);
-                    } finally {
-                        answers.endStep();
-                    }
-                })
+                .onAnyMessage(message -> answers.inStep(() -> onMessage(message)))
                 .onSignal(PostStop.class, signal -> {
                     end(services.users().hasEnded() ? ServiceEnd.NODE_ENDED : MapCalls.STOPPED);
                     watchers.flush();

@@ -5,7 +5,6 @@
 package io.totemic.queue.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -44,7 +43,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A queue on one node, as its application, its clients and operators use it. Safe from any thread. */
-@InternalApi
 public final class ProxyQueue implements QueueStore, OpenState {
 
     private static final int CONSUMERS_MAX = 1_024;

@@ -5,7 +5,6 @@
 package io.totemic.topic.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.NotDoneException;
@@ -43,7 +42,6 @@ import org.apache.pekko.Done;
 import org.slf4j.Logger;
 
 /** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
-@InternalApi
 public final class ProxyTopic implements TopicStore, OpenState {
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");

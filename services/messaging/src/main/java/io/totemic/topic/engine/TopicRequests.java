@@ -6,13 +6,18 @@ package io.totemic.topic.engine;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.map.Subscription;
+import io.totemic.map.data.Bytes;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** The calls of clients to topics. The node holds nothing for a subscriber but its watch. Part of the actor. */
 final class TopicRequests implements ClientRequests {
@@ -24,7 +29,18 @@ final class TopicRequests implements ClientRequests {
 
     @Override
     public Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
-        return Optional.of(Followed.of(state::isClosed, ((ProxyTopic) state)::follow, onChanged));
+        // A topic says only that it has changed, and says so each time.
+        final AtomicBoolean isAnnounced = new AtomicBoolean();
+        final Subscription subscription = ((ProxyTopic) state).follow(() -> {
+            if (!isAnnounced.getAndSet(true)) {
+                onChanged.run();
+            }
+        });
+        final Supplier<Optional<SortedSet<Bytes>>> takeChanges = () -> {
+            isAnnounced.set(false);
+            return Optional.empty();
+        };
+        return Optional.of(new Followed(state::isClosed, takeChanges, subscription));
     }
 
     private static CompletionStage<Answer> answer(final Call call, final ProxyTopic topic) {

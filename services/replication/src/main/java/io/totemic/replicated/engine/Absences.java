@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateMachine;
@@ -14,7 +13,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * Tells the owner of a replica when that stands aside, even while the replica is blocked. An owner that hands out locks
  * must not rely on a view from before that moment.
  */
-@InternalApi
 public final class Absences {
     private final AtomicLong begun = new AtomicLong();
     private final Runnable onBegun;

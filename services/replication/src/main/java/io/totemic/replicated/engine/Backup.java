@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.engine.core.ReplicaSet;
 import io.totemic.replicated.engine.core.StateLabel;
@@ -31,7 +30,6 @@ import java.util.zip.CheckedInputStream;
  *
  * @param takenAtMs when it began, since 1970
  */
-@InternalApi
 public record Backup(long takenAtMs, List<Backup.State> states) {
 
     static final long MAGIC = 0x544F_5445_4D42_414BL;

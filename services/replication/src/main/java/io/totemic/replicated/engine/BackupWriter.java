@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.memory.FrozenState;
 import io.totemic.protocol.ByteSource;
 import io.totemic.spi.ReplicaCommand;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Makes the file of a {@link Backup} piece by piece, and lets go of each state when it has been written. */
-@InternalApi
 public final class BackupWriter implements AutoCloseable {
 
     /** Each piece passes through several threads of the server, which is slow on a busy host. */

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.memory.FrozenState;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -32,7 +31,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Takes a backup from a running node: an ordered read of each durable state. */
-@InternalApi
 public final class Backups {
 
     private static final int NAMED_MAX = 20;

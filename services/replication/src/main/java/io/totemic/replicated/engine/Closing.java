@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -29,7 +28,6 @@ import java.util.function.Consumer;
  * The two ways in which an application ends a service. Closing lets the pending calls finish, and hands the state over
  * to other nodes, so that a rolling deploy does not lose it. Destroying erases the state on all nodes.
  */
-@InternalApi
 public final class Closing {
     private static final Duration DRAINED_WITHIN = Duration.ofSeconds(1);
     private static final Duration ASKED_AGAIN_AFTER = Duration.ofMillis(250);

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import java.util.function.Consumer;
@@ -15,7 +14,6 @@ import java.util.function.Consumer;
  * @param bytes about its length
  * @param isTimed whether it begins a time that is counted in ticks
  */
-@InternalApi
 public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker) {
 
     /** Runs on the actor of the service, once for each attempt. */

@@ -4,11 +4,8 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
-
 /**
  * Marks a state machine that gives things to replicas without needing their answer, such as locks or jobs. No round
  * waits for a blocked replica that has such a thing, so its own node checks all the time that it responds.
  */
-@InternalApi
 public interface GrantingMachine {}

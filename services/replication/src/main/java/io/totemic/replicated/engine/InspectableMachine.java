@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateBudget;
 import io.totemic.replicated.Place;
@@ -13,7 +12,6 @@ import io.totemic.spi.Content;
 import java.util.function.UnaryOperator;
 
 /** A state machine that can show its states to operators, and prepare them for a backup or a new life. */
-@InternalApi
 public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
 
     /** Called by any thread. */
@@ -60,6 +58,6 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
     static <S, C, R> Content contentOf(final StateMachine<S, C, R> machine, final S state) {
         return machine instanceof InspectableMachine<S, C, R> inspectable
                 ? inspectable.contentOf(state)
-                : Content.OPAQUE;
+                : Content.Lists.NONE;
     }
 }

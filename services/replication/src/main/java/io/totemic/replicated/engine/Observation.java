@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capabilities;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -21,7 +20,6 @@ import java.util.Optional;
  * @param otherAbsences how often another replica has begun to stand aside
  * @param replacements how often its state has been replaced by one that may not continue it
  */
-@InternalApi
 public record Observation<S>(
         ReplicatedStateMachine.View<S> view,
         boolean isLost,

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -19,7 +18,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  *
  * @param <M> type of the messages of the actor that calls this
  */
-@InternalApi
 public final class Patience<M> {
 
     private static final Duration SHARED_FOR = Duration.ofMillis(10);

@@ -92,14 +92,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     @Override
     public Receive<Command<S, C, R>> createReceive() {
         return newReceiveBuilder()
-                .onAnyMessage(message -> {
-                    answers.beginStep();
-                    try {
-                        return onMessage(message);
-                    } finally {
-                        answers.endStep();
-                    }
-                })
+                .onAnyMessage(message -> answers.inStep(() -> onMessage(message)))
                 .onSignal(PostStop.class, signal -> onEnd())
                 .onSignal(PreRestart.class, signal -> onEnd())
                 .build();

@@ -6,7 +6,6 @@ package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
-import io.totemic.annotation.InternalApi;
 import io.totemic.async.LockScope;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.SchedulerClock;
@@ -58,7 +57,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * <p>Part of the actor of the service, which passes each signal back to {@link #on}, and stops when the replica does.
  * Source: {@code docs/decisions/0110-one-client-layer.md}.
  */
-@InternalApi
 public final class ReplicaClient<S, C, R> {
     private static final Duration PAUSE = Duration.ofMillis(20);
 

@@ -5,7 +5,6 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.annotation.InternalApi;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.async.Reply;
@@ -33,7 +32,6 @@ import org.apache.pekko.actor.typed.ActorRef;
  * What the facade of a replicated type calls. CONTRIBUTING.md has an example. Safe from any thread. Every future
  * completes on a thread that may block, and fails with {@code NotDoneException} if its call was not done.
  */
-@InternalApi
 public final class ReplicatedService<S, C, R> implements OpenState {
     private final ActorRef<Command<S, C, R>> actor;
     private final PendingCalls calls = new PendingCalls();

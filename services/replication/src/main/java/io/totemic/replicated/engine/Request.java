@@ -4,14 +4,12 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A command for a {@link ReplicaClient}, and who waits for its answer. Called by the actor of the service. */
-@InternalApi
 public interface Request<S, C, R> {
     /** The command to send now. */
     C command(Observation<S> replica);

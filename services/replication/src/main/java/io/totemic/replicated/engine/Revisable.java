@@ -4,13 +4,10 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
-
 /**
  * A request whose command may have to be replaced by another one. Maps need this for keys that older builds have
  * spelled differently: a write that has chosen the wrong spelling changes nothing, and is made anew.
  */
-@InternalApi
 public interface Revisable<S, C, R> extends Request<S, C, R> {
     /** On the wire, the numbers of two calls leave room for so many revisions of the first. */
     long REVISIONS_MAX = 1 << 16;

@@ -5,11 +5,9 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
-import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.ByteSource;
 
 /** A codec that needs no array with all bytes of a state. */
-@InternalApi
 public interface StreamingCodec<S> extends PayloadCodec<S> {
 
     /** The bytes of {@link #encode}, which are made as they are taken. */

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -20,7 +19,6 @@ import java.time.Duration;
  * Proposes the ticks of a {@link TimedMachine} when its {@link Pace} allows them. There are no ticks while nothing can
  * end, or while the replica does not serve.
  */
-@InternalApi
 public final class TickTimer<S, C, R> {
     /** The node whose tick was counted proposes the next one. The others wait a little longer. */
     private static final long FOR_OTHERS_NS = Pace.PERIOD_NS / 4;

@@ -4,12 +4,10 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.core.Timed;
 
 /** A state machine for which the {@link ReplicaClient} proposes ticks. */
-@InternalApi
 public interface TimedMachine<S, C, R> extends StateMachine<S, C, R> {
     Timed timeOf(S state);
 
