@@ -4,10 +4,12 @@
  */
 package io.totemic.spi;
 
+import io.totemic.annotation.InternalApi;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** A state that is open on this node, as its keeper and its gateway see it. Safe from any thread. */
+@InternalApi
 public interface OpenState {
 
     /** Why a call would wait now, and then end with an unknown outcome; empty if it would not. */

@@ -42,7 +42,7 @@ public record HttpReply(int status, Map<String, String> fields, byte[] body, boo
         final String[] first = line(in).split(" ", 3);
         final int status = first.length > 1 && first[0].startsWith("HTTP/1.") ? number(first[1], 10) : 0;
         if (status < FIRST_FINAL_STATUS) {
-            throw new IOException("the server does not answer in HTTP/1.1: check the scheme and port of its URL");
+            throw new IOException("it does not speak HTTP: check its port, and whether it needs https://");
         }
         final Map<String, String> fields = fields(in);
         final boolean isLast = !first[0].equals("HTTP/1.1")

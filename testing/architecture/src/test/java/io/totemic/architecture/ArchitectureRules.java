@@ -217,6 +217,7 @@ final class ArchitectureRules {
             if (name.equals(root) || name.startsWith(root + ".")) {
                 return name.startsWith(root + ".protocol")
                         || name.startsWith(root + ".config")
+                        || name.equals(root + ".annotation")
                         // A plain value, which is in the API and cannot move.
                         || base.getFullName().equals(root + ".replicated.Place")
                         || name.endsWith(".data")
