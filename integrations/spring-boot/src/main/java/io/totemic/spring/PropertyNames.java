@@ -94,8 +94,8 @@ final class PropertyNames {
     /** Says that a property is unknown, and which one was probably meant. */
     String unknown(final String name) {
         final List<String> known = new ArrayList<>(PLAIN);
-        Stream.ofNullable(settings)
-                .flatMap(names -> names.own().stream())
+        final List<String> ofNode = settings == null ? List.of() : settings.own();
+        ofNode.stream()
                 .map(own -> own.startsWith(SettingNames.CLUSTER) ? own : own.replaceFirst("^totemic\\.", SETTINGS))
                 .forEach(known::add);
         final String letters = Spelling.lettersOf(name).replaceFirst("^totemic", "");
