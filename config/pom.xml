@@ -18,6 +18,8 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-protocol</artifactId></dependency>
+    <!-- Optional in totemic-protocol, but needed by all that runs a node. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

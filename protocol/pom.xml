@@ -17,7 +17,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
+    <!-- Only a node reads frames, so totemic-config brings this. On a client it would displace that of Pekko Cluster. -->
+    <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><optional>true</optional></dependency>
     <!-- Only a ring encrypts frames, so totemic-totem-actors brings this, and a client does without it. -->
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

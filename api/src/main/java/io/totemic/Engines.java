@@ -5,8 +5,8 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
 import java.lang.reflect.InvocationTargetException;
-import org.agrona.LangUtil;
 
 /**
  * Finds the classes of a node by their names, so that this jar does not depend on them. Unlike a service file, a name
@@ -23,7 +23,7 @@ public final class Engines {
             return type.cast(Class.forName(name).getConstructors()[0].newInstance(arguments));
         } catch (final ReflectiveOperationException failure) {
             if (failure instanceof InvocationTargetException) {
-                LangUtil.rethrowUnchecked(failure.getCause());
+                throw Reply.rethrown(failure.getCause());
             }
             throw new LinkageError(name + " is missing: a node needs all of io.totemic:totemic-bootstrap", failure);
         }

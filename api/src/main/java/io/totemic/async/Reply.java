@@ -108,4 +108,10 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         discountTimer();
         return super.completeOnTimeout(value, timeout, unit);
     }
+
+    /** Throws a failure as it is, even a checked one. */
+    @SuppressWarnings("unchecked") // only the compiler sees the type
+    public static <E extends Throwable> RuntimeException rethrown(final Throwable failure) throws E {
+        throw (E) failure;
+    }
 }

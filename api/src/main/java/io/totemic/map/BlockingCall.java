@@ -5,13 +5,12 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import org.agrona.LangUtil;
 
 /**
  * One call of a thread that waits. All its requests share one deadline, and all code of the application that it needs
@@ -57,7 +56,6 @@ public interface BlockingCall<K, V> {
 
     /** Throws what a call has failed with. For a refusal, the stack of the caller says more than that of its cause. */
     static RuntimeException rethrown(final Throwable failure) {
-        LangUtil.rethrowUnchecked(failure instanceof NotDoneException ? failure.fillInStackTrace() : failure);
-        return new CompletionException(failure);
+        return Reply.rethrown(failure instanceof NotDoneException ? failure.fillInStackTrace() : failure);
     }
 }

@@ -110,7 +110,8 @@ final class WithoutPekkoTest {
 
     @Test
     void shouldNeedNoPekko() {
-        for (final String absent : List.of("org.apache.pekko.Done", "scala.Option", "io.totemic.node.NodeStarter")) {
+        for (final String absent : List.of(
+                "org.apache.pekko.Done", "scala.Option", "org.agrona.LangUtil", "io.totemic.node.NodeStarter")) {
             assertThatThrownBy(() -> Class.forName(absent)).isInstanceOf(ClassNotFoundException.class);
         }
     }
