@@ -73,6 +73,18 @@ final class VersionsTest {
     }
 
     @Test
+    void shouldSendNoEmptyNameToANodeThatWouldRefuseItsWholeBatch() {
+        final PlayedNode node = new PlayedNode(1);
+        final TotemicClient client = TotemicClient.over(node);
+        client.election("");
+        client.map("", String.class, String.class).put("a", "b");
+        client.topic("", String.class).subscribe(From.oldest(), "", (place, key, value) -> {});
+        node.runFor(A_WHILE);
+
+        assertThat(node.received).noneMatch(call -> call instanceof Call.Named || call instanceof Call.Acquire);
+    }
+
+    @Test
     void shouldKeepTheSentenceThatClientsOfVersion1Compare() {
         assertThat(new StateName(TopicStore.KIND, "news").absence())
                 .isEqualTo("topic news does not exist, or was destroyed");

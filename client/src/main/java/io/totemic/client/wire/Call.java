@@ -67,7 +67,7 @@ public sealed interface Call {
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
-        return 1;
+        return this instanceof Named named && named.state().name().isEmpty() ? 2 : 1;
     }
 
     /** A call that names a replicated state. */
@@ -193,6 +193,11 @@ public sealed interface Call {
             Limits.require(election == null || !shared, "the lead of an election cannot be shared");
             Limits.require(timeoutMs == null || timeoutMs >= 0, "timeoutMs must not be negative");
         }
+
+        @Override
+        public int sinceVersion() {
+            return "".equals(election) ? 2 : 1;
+        }
     }
 
     record Release(String session, long id) implements InSession {}
@@ -236,7 +241,7 @@ public sealed interface Call {
 
         @Override
         public int sinceVersion() {
-            return fence == null ? 1 : 2;
+            return fence == null ? ToMap.super.sinceVersion() : 2;
         }
     }
 
