@@ -6,6 +6,7 @@ package io.totemic;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 
 /**
@@ -17,10 +18,15 @@ public final class Engines {
 
     private Engines() {}
 
-    /** Calls the only public constructor of the class with this name, and throws whatever that throws. */
+    /** Calls the public constructor of this class that takes so many arguments, and throws whatever that throws. */
     public static <T> T create(final Class<T> type, final String name, final Object... arguments) {
         try {
-            return type.cast(Class.forName(name).getConstructors()[0].newInstance(arguments));
+            for (final Constructor<?> each : Class.forName(name).getConstructors()) {
+                if (each.getParameterCount() == arguments.length) {
+                    return type.cast(each.newInstance(arguments));
+                }
+            }
+            throw new NoSuchMethodException(name);
         } catch (final ReflectiveOperationException failure) {
             if (failure instanceof InvocationTargetException) {
                 throw Reply.rethrown(failure.getCause());

@@ -213,7 +213,7 @@ final class TopicContractTest {
     void shouldNameTheMistakesOfCallers(final Coordinator subject) {
         assertThat(subject.topic("same", Long.class)).isSameAs(subject.topic("same", Long.class));
         assertThatThrownBy(() -> subject.topic("same", String.class)).hasMessageContaining("is open with");
-        assertThatThrownBy(() -> subject.topic("n".repeat(115), Long.class)).hasMessageContaining("1 to 114 bytes");
+        assertThatThrownBy(() -> subject.topic("n".repeat(115), Long.class)).hasMessageContaining("at most 114 bytes");
         assertThatThrownBy(() -> fresh(subject).publish("k".repeat(1_025), 1L)).hasMessageContaining("1024 bytes");
     }
 }
