@@ -128,7 +128,7 @@ public enum Capability {
 
     /**
      * Guarantees hold between the services: maps check fencing tokens, a new life gives new numbers to what was not
-     * confirmed, and the streams of all members are tried while the ring is healthy.
+     * confirmed, and the streams of all members are tried while the ring is healthy. A reused host breaks no tie.
      */
     JOINT_GUARANTEES(37),
 

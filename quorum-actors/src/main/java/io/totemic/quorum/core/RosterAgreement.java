@@ -110,6 +110,8 @@ final class RosterAgreement {
             latest = record;
             own().track(trackedVotes);
             own().startWith(record.agreed());
+            // That has counted the members of the last ring by a roster which was not in force there.
+            own().forgetTieBreakers();
         }
     }
 
@@ -178,7 +180,12 @@ final class RosterAgreement {
         final Set<NodeId> outdated = new HashSet<>();
         for (final Claimant member : members) {
             final VoteTally tally = tallies.get(member.node());
-            if (choice.strangers().contains(member.node())) {
+            final boolean isStranger = choice.strangers().contains(member.node());
+            if (capabilities.has(Capability.JOINT_GUARANTEES)
+                    && (isStranger || (member.isNew() && latest.number() > 0))) {
+                tally.forgetTieBreakers();
+            }
+            if (isStranger) {
                 RareBranch.MEMBER_OF_ANOTHER_CLUSTER.reach();
                 outdated.add(member.node());
                 tally.track(0);

@@ -286,6 +286,12 @@ public final class VoteTally {
         follow(roster);
     }
 
+    /** The lowest and highest node of a majority by another cluster's roster must not break a tie in this one. */
+    void forgetTieBreakers() {
+        lowest = null;
+        highest = null;
+    }
+
     /** The device has these votes from now on. No fewer votes are then expected than after a restart. */
     void countDeviceWith(final int votes) {
         final int lost = deviceVotes - votes;

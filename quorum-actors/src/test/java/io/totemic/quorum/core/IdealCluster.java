@@ -146,6 +146,11 @@ final class IdealCluster {
         deliver();
     }
 
+    /** A node that is down loses its stored roster. */
+    void loseDisk(final NodeId node) {
+        rosters.remove(node);
+    }
+
     /** Stops a node without notice. */
     void crash(final NodeId node) {
         up.remove(node);

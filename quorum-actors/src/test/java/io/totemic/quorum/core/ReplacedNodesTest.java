@@ -164,4 +164,46 @@ final class ReplacedNodesTest {
                 .isEqualTo(cluster.verdict(node(3)))
                 .matches(verdict -> !verdict.isQuorate());
     }
+
+    /** Nodes 3 and 4 have won the tie. Of the other half, only node 5 runs. */
+    private static IdealCluster afterALostTie() {
+        final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
+        Clusters.range(3, 6).forEach(node -> files.put(node, file(node.value(), "3456", "lowest")));
+        final IdealCluster cluster = new IdealCluster(files);
+        List.of(Capability.CLUSTER_IDENTITY, Capability.OWN_HISTORY).forEach(cluster::add);
+        cluster.start(Clusters.range(3, 6));
+        cluster.partition(List.of(Clusters.range(3, 4), Clusters.range(5, 6).plus(node(2))));
+        cluster.crash(node(6));
+        assertThat(cluster.verdict(node(3)).isQuorate()).isTrue();
+        return cluster;
+    }
+
+    /** Seed 675706937600 of "replacements". By its own file, node 2 is the lowest of a majority with node 5. */
+    @Test
+    void shouldNotLetANewNodeBecomeTheTieBreaker() {
+        final IdealCluster cluster = afterALostTie();
+        cluster.crash(node(5));
+        for (final int each : List.of(2, 5, 6)) {
+            cluster.edit(file(each, "256", "plain"));
+            cluster.start(node(each));
+        }
+
+        assertThat(cluster.verdict(node(5)).isQuorate()).isFalse();
+    }
+
+    @Test
+    void shouldNotLetAHostBreakATieBecauseItHasRunAlone() {
+        final IdealCluster cluster = afterALostTie();
+        cluster.add(Capability.JOINT_GUARANTEES);
+        cluster.partition(List.of(Clusters.range(3, 4), Clusters.range(5, 5), Clusters.range(6, 6)));
+        cluster.loseDisk(node(6));
+        cluster.edit(file(6, "6", "plain"));
+        cluster.start(node(6));
+        cluster.edit(file(6, "3456", "lowest"));
+        cluster.crash(node(6));
+        cluster.start(node(6));
+        cluster.partition(List.of(Clusters.range(3, 4), Clusters.range(5, 6)));
+
+        assertThat(cluster.verdict(node(5)).isQuorate()).isFalse();
+    }
 }
