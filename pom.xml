@@ -62,7 +62,6 @@
     <module>integrations/spring-boot-starter</module>
     <module>testing/simulation-tools</module>
     <module>daemon</module>
-    <module>testing/architecture</module>
     <module>testing/simulation-commands</module>
     <module>examples</module>
     <module>examples/spring</module>
@@ -89,10 +88,11 @@
     <!-- See the profile checks. -->
     <spotless.check.skip>true</spotless.check.skip>
     <enforcer.skip>true</enforcer.skip>
-    <!-- JVMs that run the tests of a module side by side. The other tiers have one, because they measure times. -->
-    <forkCount>2</forkCount>
-    <!-- Short tests end before the optimising compiler would pay. Modules with long ones set 4. -->
+    <!-- JVMs for the tests of a module that the rest of the build waits for. The other tiers measure times, in one. -->
+    <totemic.forks>2</totemic.forks>
+    <!-- Short tests end before the optimising compiler would pay. Modules that simulate use it in the other tiers. -->
     <totemic.compiler.level>1</totemic.compiler.level>
+    <totemic.simulation.level>1</totemic.simulation.level>
 
     <pekko.version>1.7.0</pekko.version>
     <typesafe-config.version>1.4.10</typesafe-config.version>
@@ -501,7 +501,8 @@
       <properties>
         <groups>full</groups>
         <totemic.test.pages/>
-        <forkCount>1</forkCount>
+        <totemic.forks>1</totemic.forks>
+        <totemic.simulation.level>4</totemic.simulation.level>
         <excludedGroups>slow</excludedGroups>
         <cyclonedx.skip>false</cyclonedx.skip>
       </properties>
@@ -513,7 +514,8 @@
       <properties>
         <groups>slow</groups>
         <totemic.test.pages/>
-        <forkCount>1</forkCount>
+        <totemic.forks>1</totemic.forks>
+        <totemic.simulation.level>4</totemic.simulation.level>
         <excludedGroups/>
       </properties>
     </profile>

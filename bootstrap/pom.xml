@@ -14,6 +14,7 @@
   <properties>
     <module.name>io.totemic</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <forkCount>${totemic.forks}</forkCount>
   </properties>
 
   <dependencies>

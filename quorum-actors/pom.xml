@@ -14,7 +14,7 @@
   <properties>
     <module.name>io.totemic.quorum</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <totemic.compiler.level>4</totemic.compiler.level>
+    <totemic.compiler.level>${totemic.simulation.level}</totemic.compiler.level>
   </properties>
 
   <dependencies>

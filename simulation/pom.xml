@@ -14,7 +14,8 @@
   <properties>
     <module.name>io.totemic.simulation</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <totemic.compiler.level>4</totemic.compiler.level>
+    <totemic.compiler.level>${totemic.simulation.level}</totemic.compiler.level>
+    <forkCount>${totemic.forks}</forkCount>
   </properties>
 
   <dependencies>

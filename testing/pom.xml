@@ -14,6 +14,7 @@
 
   <modules>
     <module>../packaging</module>
+    <module>architecture</module>
     <module>system-tests</module>
     <module>benchmarks</module>
     <module>tla</module>

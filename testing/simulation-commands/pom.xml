@@ -13,7 +13,7 @@
   <description>The commands of the simulator and its checkers, which are not on the class path of a node.</description>
 
   <properties>
-    <totemic.compiler.level>4</totemic.compiler.level>
+    <totemic.compiler.level>${totemic.simulation.level}</totemic.compiler.level>
   </properties>
 
   <dependencies>
