@@ -66,7 +66,7 @@ final class PublicApi {
             "io.totemic.trace");
 
     /** Classes have promised the methods of these interfaces themselves, some with narrower types. */
-    private static final Set<String> SHARED_WITH_CLIENTS = Set.of("Coordinator", "Election", "SharedMap");
+    private static final Set<String> PROMISED_BY_CLASSES = Set.of("Coordinator", "Election", "OpenState", "SharedMap");
 
     private final TreeMap<String, Class<?>> types = new TreeMap<>();
     private final TreeSet<String> leaks = new TreeSet<>();
@@ -148,8 +148,7 @@ final class PublicApi {
         return member instanceof Method method
                 && (Stream.concat(Stream.of(Object.class), Arrays.stream(owner.getInterfaces()))
                                 .filter(PublicApi::isPublic)
-                                .filter(supertype -> !isInternal(supertype))
-                                .filter(supertype -> !SHARED_WITH_CLIENTS.contains(supertype.getSimpleName()))
+                                .filter(supertype -> !PROMISED_BY_CLASSES.contains(supertype.getSimpleName()))
                                 .flatMap(supertype -> Arrays.stream(supertype.getMethods()))
                                 .anyMatch(inherited -> inherited.getName().equals(method.getName())
                                         && Arrays.equals(inherited.getParameterTypes(), method.getParameterTypes()))
