@@ -23,7 +23,7 @@ final class SupervisorProcess implements AutoCloseable {
             System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
 
-    private final String mark = "SUPERVISE_TEST=" + UUID.randomUUID();
+    private final String mark = "/supervise-test-" + UUID.randomUUID();
     private final Process process;
     private final Path log;
 
@@ -42,7 +42,8 @@ final class SupervisorProcess implements AutoCloseable {
         log = directory.resolve("log");
         final ProcessBuilder builder =
                 new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
-        builder.environment().put(mark.split("=")[0], mark.split("=")[1]);
+        // The guard inherits no other variable.
+        builder.environment().put("PATH", System.getenv("PATH") + ":" + mark);
         process = builder.start();
     }
 
