@@ -31,6 +31,11 @@ final class KeptCounterTest {
 
     private static final String ADDRESS = "127.0.0.1:7726";
     private static final String TOKEN = "a-token-for-clients";
+    private static final int DRIVER_PORT = 7727;
+    private static final String BROWSER = """
+            {'capabilities': {'alwaysMatch': {'goog:chromeOptions': {'args': [
+                '--headless', '--no-sandbox', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1']}}}}
+            """;
 
     @TempDir
     private Path directory;
@@ -39,7 +44,7 @@ final class KeptCounterTest {
 
     @Test
     void shouldBeKeptListedShownMeteredAndBackedUp() throws Exception {
-        assumeTrue(Files.exists(Path.of("/usr/bin/chromium")), "needs Chromium");
+        assumeTrue(Files.exists(Path.of("/usr/bin/chromedriver")), "needs Chromium and its driver");
         Files.copy(Path.of("corosync.conf"), directory.resolve("corosync.conf"));
         writeSecret("clients", TOKEN);
         writeSecret("operators", "a-token-for-operators");
@@ -48,7 +53,7 @@ final class KeptCounterTest {
         assertThat(call("increment", "{'counter': 'visits'}")).contains("NO_SUCH_STATE");
         assertThat(call("increment", "{'counter': 'visits', 'create': true, 'by': 41}"))
                 .contains("\"value\":41");
-        assertThat(run(totemic("data list --node " + ADDRESS))).containsPattern("counter +visits");
+        assertThat(run(totemic("data list --node " + ADDRESS))).containsPattern("visits +counter .*value=41");
         assertThat(run(totemic("status --node " + ADDRESS))).contains("counter visits");
         assertThat(get("/metrics")).containsPattern("totemic_counter_value\\{.*counter/visits.*} 41");
         assertThat(page()).contains("visits", "counter, durable", "value 41");
@@ -109,17 +114,25 @@ final class KeptCounterTest {
         return run(List.of("curl", "-sS", "-H", token, ADDRESS + "/client/" + name, "-d", json.replace('\'', '"')));
     }
 
-    private String page() {
-        return run(List.of(
-                "chromium",
-                "--headless",
-                "--no-sandbox",
-                "--user-data-dir=" + directory.resolve("browser"),
-                "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
-                "--virtual-time-budget=5000",
-                "--timeout=5000",
-                "--dump-dom",
-                "http://" + ADDRESS));
+    /** The text of the page, as soon as it shows the counter. */
+    private String page() throws IOException {
+        final Process driver = new ProcessBuilder("chromedriver", "--silent", "--port=" + DRIVER_PORT).start();
+        try {
+            Waits.awaitUntil(() -> drive("/status", "{}").contains("value"));
+            final String session =
+                    "/session/" + drive("/session", BROWSER).replaceAll("(?s).*\"sessionId\":\"(\\w+).*", "$1");
+            drive(session + "/url", "{'url': 'http://" + ADDRESS + "'}");
+            final String script = "{'script': 'return document.body.innerText', 'args': []}";
+            Waits.awaitUntil(() -> drive(session + "/execute/sync", script).contains("counter, durable"));
+            return drive(session + "/execute/sync", script);
+        } finally {
+            drive("/shutdown", "{}");
+            driver.destroy();
+        }
+    }
+
+    private String drive(final String path, final String json) {
+        return run(List.of("curl", "-s", "-m", "60", "127.0.0.1:" + DRIVER_PORT + path, "-d", json.replace('\'', '"')));
     }
 
     private String run(final List<String> command) {
