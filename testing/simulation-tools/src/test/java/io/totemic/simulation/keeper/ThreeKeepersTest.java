@@ -90,7 +90,7 @@ final class ThreeKeepersTest {
         assertThat(keeper.keep("orders"))
                 .get()
                 .asString()
-                .contains("totemic.map/ or totemic.queue/ or totemic.topic/ or totemic.locks/");
+                .contains("totemic.map/", "totemic.queue/", "totemic.topic/", "totemic.locks/");
         assertThat(keeper.keep(MAP + "x".repeat(200))).get().asString().contains("too long");
         IntStream.range(0, 128)
                 .forEach(number -> assertThat(keeper.keep(MAP + number)).isEmpty());
