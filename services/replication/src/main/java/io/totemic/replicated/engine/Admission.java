@@ -23,6 +23,7 @@ import io.totemic.replicated.engine.ReplicaSignal.Gathered;
 import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Standing;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -137,8 +138,7 @@ final class Admission<S, C, R> {
         // The client has gathered these commands, so they wait for no others.
         final boolean isAlone = core.beginGathering();
         // They may have waited in the mailbox for longer than their locks were held.
-        final boolean areSafe =
-                call.commands().stream().map(CallInOrder.Item::scope).distinct().allMatch(LockScope::isSafe);
+        final boolean areSafe = areSafe(call.commands());
         for (final CallInOrder.Item<C> item : call.commands()) {
             final long request = clients.line().add(call.series(), item.call());
             clients.line().scopes().add(request, item.scope());
@@ -152,6 +152,16 @@ final class Admission<S, C, R> {
             core.onGathered(effects);
             effects.drainTo(ReplicaEffect::applyTo, handler);
         }
+    }
+
+    private boolean areSafe(final List<CallInOrder.Item<C>> commands) {
+        final ScopeCheck check = new ScopeCheck();
+        for (final CallInOrder.Item<C> item : commands) {
+            if (check.standingOf(item.scope()) != LockScope.Standing.SAFE) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private void submit(final long request, final C given) {

@@ -10,7 +10,7 @@ import org.pcollections.TreePMap;
  * The answers to one client that it may not have received, by the numbers of its commands. Immutable.
  *
  * <p>Every replica adds one for each command, and most are dropped a moment later. So those that come in ascending
- * order are only chained, and sorted into the tree if they are still needed when the chain is full.
+ * order are only chained. A full chain is cut back, and sorted into the tree only if most of it is still needed.
  */
 final class Answers<R> {
 
@@ -55,11 +55,32 @@ final class Answers<R> {
         if (heardBelow > highest) {
             return new Answers<>(TreePMap.empty(), new Link<>(number, answer, null, 1), number, number);
         }
-        final int chained = latest == null ? 0 : latest.length;
-        return number > highest && chained < CHAINED_MAX
-                ? new Answers<>(
-                        sorted, new Link<>(number, answer, latest, chained + 1), Math.max(lowest, heardBelow), number)
+        if (number <= highest) {
+            return of(toMap().tailMap(heardBelow).plus(number, answer));
+        }
+        final long needed = Math.max(lowest, heardBelow);
+        if (lengthOf(latest) < CHAINED_MAX) {
+            return new Answers<>(sorted, append(latest, number, answer), needed, number);
+        }
+        final Link<R> kept = copyFrom(needed, latest);
+        return lengthOf(kept) <= CHAINED_MAX / 2
+                ? new Answers<>(sorted.tailMap(needed), append(kept, number, answer), needed, number)
                 : of(toMap().tailMap(heardBelow).plus(number, answer));
+    }
+
+    private static int lengthOf(final Link<?> chain) {
+        return chain == null ? 0 : chain.length;
+    }
+
+    private static <R> Link<R> append(final Link<R> chain, final long number, final R answer) {
+        return new Link<>(number, answer, chain, lengthOf(chain) + 1);
+    }
+
+    /** The chain without the answers below this number; null if none is left. */
+    private static <R> Link<R> copyFrom(final long least, final Link<R> chain) {
+        return chain == null || chain.number < least
+                ? null
+                : append(copyFrom(least, chain.earlier), chain.number, chain.answer);
     }
 
     TreePMap<Long, R> toMap() {

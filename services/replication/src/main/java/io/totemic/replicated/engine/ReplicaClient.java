@@ -441,21 +441,6 @@ public final class ReplicaClient<S, C, R> {
         }
     }
 
-    /** Most calls that wait together have the same scope, which may have many locks. */
-    private static final class ScopeCheck {
-        private LockScope last = LockScope.NONE;
-        private LockScope.Standing standing = LockScope.Standing.SAFE;
-
-        @SuppressWarnings("ReferenceEquality") // an equal scope is only checked once more
-        LockScope.Standing standingOf(final LockScope scope) {
-            if (scope != last) {
-                last = scope;
-                standing = scope.standing();
-            }
-            return standing;
-        }
-    }
-
     /** Returns false if a command waits for credit. */
     private boolean sendCommands(final long last) {
         if (calls.isEmpty() || !isServing() || lacksName()) {
