@@ -27,7 +27,7 @@ class ConsensusChangeTest {
                 0,
                 consensusNs,
                 200,
-                Capabilities.OWN);
+                Capabilities.OWN, true);
     }
 
     @Test

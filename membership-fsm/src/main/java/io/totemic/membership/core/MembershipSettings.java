@@ -44,30 +44,6 @@ public record MembershipSettings(
         }
     }
 
-    /** The settings of a node that excludes sick nodes. */
-    public MembershipSettings(
-            final NodeId self,
-            final NodeSet configured,
-            final long tokenNs,
-            final long tokenRetransmitNs,
-            final long joinNs,
-            final long sendJoinNs,
-            final long consensusNs,
-            final long mergeNs,
-            final Capabilities capabilities) {
-        this(
-                self,
-                configured,
-                tokenNs,
-                tokenRetransmitNs,
-                joinNs,
-                sendJoinNs,
-                consensusNs,
-                mergeNs,
-                capabilities,
-                true);
-    }
-
     /** These settings with other capabilities. */
     public MembershipSettings with(final Capabilities newCapabilities) {
         return new MembershipSettings(

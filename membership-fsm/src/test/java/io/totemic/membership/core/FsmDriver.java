@@ -71,7 +71,7 @@ final class FsmDriver {
                         sendJoinNs,
                         CONSENSUS_NS,
                         MERGE_NS,
-                        Capabilities.OWN)
+                        Capabilities.OWN, true)
                 .with(Capabilities.NONE);
     }
 

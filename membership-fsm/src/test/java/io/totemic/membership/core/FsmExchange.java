@@ -196,7 +196,7 @@ final class FsmExchange {
                     0,
                     CONSENSUS_NS,
                     FsmDriver.MERGE_NS,
-                    capabilities);
+                    capabilities, true);
             fsm = new MembershipFsm(settings, bound -> bound / 2);
         }
 

@@ -30,7 +30,7 @@ class ReloadedSettingsTest {
                         0,
                         consensusNs,
                         FsmDriver.MERGE_NS,
-                        Capabilities.OWN)
+                        Capabilities.OWN, true)
                 .with(Capabilities.NONE);
     }
 
