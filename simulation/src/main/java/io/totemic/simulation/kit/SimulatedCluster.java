@@ -52,6 +52,7 @@ public final class SimulatedCluster {
     /** Interval in virtual time at which a condition is checked while the cluster runs until it holds. */
     private static final long LOOK_NS = 1_000_000L;
 
+    private static final long PAUSE_NOTICED_NS = 100_000_000L;
     private static final long PROLONGATION_NOTICED_NS = 1_000_000_000L;
 
     /** Makes tests and the simulation draw different random numbers from one seed. */
@@ -371,8 +372,8 @@ public final class SimulatedCluster {
      * they have left. Waits at most as long as this may take after the last fault.
      */
     public SimulatedCluster awaitOneRing() {
-        // A pause that is not over yet can still cause a ban.
-        runUntilOneRing(pausedUntilNs);
+        // A pause that is not over yet can still cause a ban, once the others hear from the node again.
+        runUntilOneRing(pausedUntilNs + PAUSE_NOTICED_NS);
         // When a ban ends, it is prolonged if the node has stalled meanwhile, so the limit is taken again after it.
         runUntilOneRing(run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS);
         return awaitOneRing(Duration.ofNanos(run.settleNs()));

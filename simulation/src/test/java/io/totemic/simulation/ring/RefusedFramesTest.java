@@ -154,7 +154,8 @@ final class RefusedFramesTest {
                         0,
                         SECOND_NS * 6 / 5,
                         SECOND_NS / 5,
-                        Capabilities.OWN, true),
+                        Capabilities.OWN,
+                        true),
                 bound -> bound / 2);
         fsm.start(0, 0, effects);
         effects.clear();
