@@ -154,6 +154,12 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         return readableKey(key).filter(String.class::isInstance).map(String.class::cast);
     }
 
+    /** What the bytes of all keys with this prefix begin with: nothing, if the application encodes the keys. */
+    public Bytes bytesOfPrefix(final K prefix) {
+        final var unused = textOf(prefix);
+        return keys instanceof SerializedPayloads<K> ? key(prefix).bytes() : Bytes.of(new byte[0]);
+    }
+
     public Stream<Bytes> keysStartingWith(final K prefix, final MapContent map) {
         final String text = textOf(prefix);
         final Predicate<Bytes> matches =

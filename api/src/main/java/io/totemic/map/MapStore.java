@@ -7,6 +7,7 @@ package io.totemic.map;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
 import java.time.Duration;
 import java.util.Optional;
@@ -46,6 +47,8 @@ public interface MapStore<K, V> {
     Subscription watch(Supplier<EncodedKey> key, Consumer<Optional<Entry<V>>> listener);
 
     Subscription watchPrefix(K prefix, BiConsumer<K, Optional<Entry<V>>> listener);
+
+    Subscription watchChanges(K prefix, Place since, Consumer<Changes<K, V>> listener);
 
     CompletionStage<?> destroy();
 

@@ -115,6 +115,18 @@ public interface SharedMap<K, V> extends AutoCloseable {
     Subscription watchPrefix(K prefix, BiConsumer<K, Optional<Entry<V>>> listener);
 
     /**
+     * Keeps a copy of the entries whose keys begin with this one. After each call of the listener, the copy equals the
+     * map at {@link Changes#place}. A write to several keys is never split, and a slow listener gets several writes as
+     * one change. Calls come one at a time, on a thread that may block. The first one comes even if nothing has
+     * changed. If the listener throws, it gets the same changes again together with the next ones.
+     *
+     * @param since the place of the last changes that the copy has, also from another process or node;
+     *     {@link Place#NONE} begins with all entries
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    Subscription watchChanges(K prefix, Place since, Consumer<Changes<K, V>> listener);
+
+    /**
      * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
      * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
      * What they write has no lifetime.

@@ -173,6 +173,13 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     }
 
     @Override
+    public Subscription watchChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
+        Objects.requireNonNull(since, "since");
+        Objects.requireNonNull(listener, "listener");
+        return store.watchChanges(prefix, since, listener);
+    }
+
+    @Override
     public ConcurrentMap<K, V> asMap() {
         return new BlockingMap<>(() -> store.blocking(ChronoUnit.FOREVER.getDuration()));
     }

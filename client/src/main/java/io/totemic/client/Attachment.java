@@ -42,6 +42,9 @@ final class Attachment {
         /** The heartbeat was sent at {@code sentNs}. With {@code isAfterGap}, earlier answers were lost. */
         void onStatus(Answer.Status status, long sentNs, boolean isAfterGap);
 
+        /** Comes before the rest of the status, and also from a node that is leaving. */
+        void onQuiet(List<Answer.Quiet> times);
+
         void onLeft();
     }
 
@@ -180,6 +183,7 @@ final class Attachment {
         if (answerOf(response) instanceof Answer.Status status) {
             final boolean wasAfterGap = status.number() != lastStatus + 1;
             lastStatus = status.number();
+            listener.onQuiet(status.quiet());
             if (status.leaving()) {
                 move("the node is leaving");
                 return;

@@ -9,6 +9,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
 import io.totemic.map.BlockingCall;
+import io.totemic.map.Changes;
 import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
@@ -22,13 +23,11 @@ import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
-import io.totemic.payload.SerializedPayloads;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -90,42 +89,40 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<Snapshot<K, V>> listAll(final Terms terms) {
-        return list(ALL_KEYS, terms);
+        return list(ALL_KEYS, null, terms)
+                .thenApply(all -> new Snapshot<>(() -> all.entries, all.place(), Role.SERVING, codec));
     }
 
-    CompletableFuture<Snapshot<K, V>> list(final Bytes prefix, final Terms terms) {
-        return listFrom(EncodedKey.exactly(prefix), terms, null, new TreeMap<>());
+    /** Reads what has changed after {@code since}; all entries if that is null, or the node cannot tell. */
+    CompletableFuture<Listing> list(final Bytes prefix, final Place since, final Terms terms) {
+        return listRest(EncodedKey.exactly(prefix), since, terms, new Listing());
     }
 
-    /** Reads the pages after {@code last}, which is null at first. */
-    private CompletableFuture<Snapshot<K, V>> listFrom(
-            final EncodedKey prefix,
-            final Terms terms,
-            final Answer.Entries last,
-            final SortedMap<Bytes, Stored> entries) {
-        final String cursor = last == null ? null : last.cursor();
-        final EncodedKey after = last == null ? null : EncodedKey.exactly(entries.lastKey());
+    private CompletableFuture<Listing> listRest(
+            final EncodedKey prefix, final Place since, final Terms terms, final Listing listing) {
+        final String cursor = listing.cursor();
+        final EncodedKey after = listing.lastKey();
         final long bytes = (long) prefix.bytes().length()
                 + (after == null ? 0 : after.bytes().length());
-        return read(
-                        bytes,
-                        terms,
-                        (session, ms) -> new Call.Scan(name, calls.mayCreate(), ms, prefix, cursor, after),
-                        page -> page)
-                .thenCompose(page -> {
-                    if (last != null && !last.version().equals(page.version())) {
-                        // The cursor was lost, and this page shows another moment.
-                        return calls.loop.nowNs() - terms.deadlineNs() < 0
-                                ? listFrom(prefix, terms, null, new TreeMap<>())
-                                : CompletableFuture.failedFuture(new NotDoneException(
-                                        Reason.NOT_READY, "the entries could not be read within the timeout"));
-                    }
-                    page.entries().forEach(item -> entries.put(item.key().bytes(), Answer.Item.toStored(item)));
-                    return page.cursor() == null
-                            ? CompletableFuture.completedFuture(
-                                    new Snapshot<>(() -> entries, page.version(), Role.SERVING, codec))
-                            : listFrom(prefix, terms, page, entries);
-                });
+        final Lane.Draft scan = (session, ms) -> new Call.Scan(
+                name,
+                calls.mayCreate(),
+                ms,
+                prefix,
+                cursor,
+                after,
+                session.version >= Call.Scan.RESUMING_VERSION ? since : null);
+        return read(bytes, terms, scan, page -> page).thenCompose(page -> {
+            if (listing.add(page)) {
+                return page.cursor() == null
+                        ? CompletableFuture.completedFuture(listing)
+                        : listRest(prefix, since, terms, listing);
+            }
+            return calls.loop.nowNs() - terms.deadlineNs() < 0
+                    ? listRest(prefix, since, terms, new Listing())
+                    : CompletableFuture.failedFuture(
+                            new NotDoneException(Reason.NOT_READY, "the entries could not be read within the timeout"));
+        });
     }
 
     @Override
@@ -182,27 +179,22 @@ final class ClientMap<K, V> implements MapStore<K, V> {
 
     @Override
     public Subscription watch(final Supplier<EncodedKey> key, final Consumer<Optional<Entry<V>>> listener) {
-        return new RemoteWatch(this, key.get(), false, (same, stored) -> listener.accept(stored.map(codec::entry)))
-                .start();
+        return new KeyWatch(this, key.get(), stored -> listener.accept(stored.map(codec::entry))).start();
     }
 
     @Override
     public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
-        final String text = EntryCodec.textOf(prefix);
-        // A codec of the application need not keep keys with one prefix together.
-        final Bytes first = codec.keys() instanceof SerializedPayloads<K>
-                ? codec.key(prefix).bytes()
-                : ALL_KEYS;
-        final BiConsumer<Bytes, Optional<Stored>> decoding = (bytes, stored) -> codec.readableKey(bytes)
-                .filter(key -> key instanceof String found && found.startsWith(text))
-                .ifPresent(key -> listener.accept(key, stored.map(codec::entry)));
-        return new RemoteWatch(this, EncodedKey.exactly(first), true, decoding).start();
+        return PrefixWatch.ofEachKey(this, prefix, listener);
     }
 
-    /** Tells {@code onChanged} which keys have changed. It receives nothing if any may have, as at the beginning. */
-    Subscription follow(final Bytes key, final boolean isPrefix, final Consumer<Optional<List<Bytes>>> onChanged) {
+    @Override
+    public Subscription watchChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
+        return PrefixWatch.ofChanges(this, prefix, since, listener);
+    }
+
+    Subscription follow(final Bytes key, final boolean isPrefix, final ClientWatches.Follower follower) {
         return calls.watch(
-                (session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), onChanged);
+                (session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), follower);
     }
 
     @Override

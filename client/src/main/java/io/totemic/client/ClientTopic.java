@@ -214,7 +214,7 @@ final class ClientTopic implements TopicStore {
     @Override
     public Subscription follow(final Runnable onChanged) {
         final Subscription watch =
-                calls.watch((session, id) -> new Call.WatchTopic(session, id, name), keys -> tellFollowers());
+                calls.watch((session, id) -> new Call.WatchTopic(session, id, name), this::tellFollowers);
         followers.add(onChanged);
         return () -> {
             followers.remove(onChanged);

@@ -7,9 +7,7 @@ package io.totemic.client;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
-import io.totemic.map.EncodedKey;
 import io.totemic.map.Subscription;
-import io.totemic.map.data.Bytes;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,7 +28,15 @@ final class ClientWatches {
         Call toCall(String session, long id);
     }
 
-    record Watch(StateCalls owner, Request request, Consumer<Optional<List<Bytes>>> onChanged) {}
+    /** Hears of the news of one watch, on the loop. */
+    interface Follower {
+        /** Something may have changed, as at the beginning. */
+        void onChanged();
+
+        default void onQuiet(final Answer.Quiet time) {}
+    }
+
+    record Watch(StateCalls owner, Request request, Follower follower) {}
 
     private final Loop loop;
     private final Attachment attachment;
@@ -72,7 +78,7 @@ final class ClientWatches {
                 loop.after(RETRY_AFTER, () -> register(id));
             }
             // So a watch for which the node has no room still reads its entries each second.
-            watch.onChanged.accept(Optional.empty());
+            watch.follower.onChanged();
         });
     }
 
@@ -105,18 +111,23 @@ final class ClientWatches {
         lane.send();
     }
 
+    /** Comes before {@link #onStatus}, and also from a node that is leaving. */
+    void onQuiet(final List<Answer.Quiet> times) {
+        for (final Answer.Quiet time : times) {
+            Optional.ofNullable(byId.get(time.id())).ifPresent(watch -> watch.follower.onQuiet(time));
+        }
+    }
+
     void onStatus(final Answer.Status status, final boolean isAfterGap) {
         if (isAfterGap) {
-            byId.values().forEach(watch -> watch.onChanged.accept(Optional.empty()));
+            byId.values().forEach(watch -> watch.follower.onChanged());
         }
         for (final Answer.Changed changed : status.changes()) {
             final Watch watch = byId.get(changed.id());
             if (watch == null) {
                 unregister(changed.id());
             } else {
-                watch.onChanged.accept(Optional.of(
-                                changed.keys().stream().map(EncodedKey::bytes).toList())
-                        .filter(keys -> !keys.isEmpty()));
+                watch.follower.onChanged();
             }
         }
         lane.send();

@@ -9,14 +9,11 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
-import io.totemic.map.data.Bytes;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The calls of a client to one replicated state, from its creation to its closing. Safe from any thread. */
@@ -146,8 +143,8 @@ final class StateCalls {
         return new Terms(loop.nowNs() + shorter.toNanos(), isBlocking, loop.heldLocks.scope());
     }
 
-    Subscription watch(final ClientWatches.Request request, final Consumer<Optional<List<Bytes>>> onChanged) {
-        return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(this, request, onChanged));
+    Subscription watch(final ClientWatches.Request request, final ClientWatches.Follower follower) {
+        return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(this, request, follower));
     }
 
     boolean isClosed() {

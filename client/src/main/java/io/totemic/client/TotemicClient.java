@@ -79,6 +79,11 @@ public final class TotemicClient implements Coordinator {
         }
 
         @Override
+        public void onQuiet(final List<Answer.Quiet> times) {
+            watches.onQuiet(times);
+        }
+
+        @Override
         public void onLeft() {
             locks.onLeft();
             undrained.forEach(StateCalls::resume);

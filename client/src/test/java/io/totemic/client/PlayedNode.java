@@ -82,7 +82,7 @@ final class PlayedNode implements Transport {
 
     private Answer answer(final Call call) {
         if (call instanceof Call.Heartbeat) {
-            return new Answer.Status(++lastStatus, true, false, List.of(), List.of());
+            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of());
         }
         received.add(call);
         return call instanceof Call.OpenSession

@@ -19,6 +19,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +84,26 @@ final class VersionsTest {
         node.runFor(A_WHILE);
 
         assertThat(node.received).noneMatch(call -> call instanceof Call.Named || call instanceof Call.Acquire);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, false", "3, true"})
+    void shouldAskForChangesOnlyIfTheNodeCanTellThem(final int version, final boolean isAsked) {
+        final PlayedNode node = new PlayedNode(version);
+        node.answers = call -> call instanceof Call.Scan scan
+                ? new Answer.Entries(PLACE, 0, List.of(), null, scan.since() == null ? null : false, null, null)
+                : new Answer.Done();
+        final List<Boolean> wholes = new ArrayList<>();
+
+        TotemicClient.over(node)
+                .map("stock", String.class, String.class)
+                .watchChanges("", PLACE, changes -> wholes.add(changes.isWhole()));
+        node.runFor(A_WHILE);
+
+        assertThat(node.received(Call.Scan.class))
+                .singleElement()
+                .matches(scan -> PLACE.equals(scan.since()) == isAsked);
+        assertThat(wholes).containsExactly(!isAsked);
     }
 
     @Test

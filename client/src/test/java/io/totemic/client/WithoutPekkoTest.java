@@ -73,7 +73,7 @@ final class WithoutPekkoTest {
                 return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION);
             }
             if (call instanceof Call.Heartbeat) {
-                return new Answer.Status(1, true, false, List.of(), List.of());
+                return new Answer.Status(1, true, false, List.of(), List.of(), List.of());
             }
             if (call instanceof Call.Acquire acquire) {
                 return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, PLACE, 60_000, null);
@@ -100,7 +100,7 @@ final class WithoutPekkoTest {
                 return new Answer.Events(Place.NONE, null, read.after() == null ? events : List.of(), PLACE, false);
             }
             return call instanceof Call.ToMap
-                    ? new Answer.Entries(PLACE, entries.size(), entries, null)
+                    ? Answer.Entries.of(PLACE, entries.size(), entries, null)
                     : new Answer.Done();
         }
 

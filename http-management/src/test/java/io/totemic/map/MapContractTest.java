@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -169,6 +170,53 @@ final class MapContractTest {
         assertThat(told.take()).isEqualTo("a/b=2");
         map.asMap().clear();
         assertThat(told.take()).isEqualTo("a/b=");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldTellAWriteToSeveralKeysAsOneChangeAndResumeOnTheOtherSide(final Side side) throws InterruptedException {
+        final SharedMap<String, String> map = open(side);
+        final BlockingQueue<Changes<String, String>> told = new LinkedBlockingQueue<>();
+        await(map.put("a/old", "1"));
+        final Subscription watch = map.watchChanges("a/", Place.NONE, told::add);
+        final Changes<String, String> first = told.take();
+        assertThat(first.isWhole()).isTrue();
+        assertThat(first.written()).isEqualTo(Map.of("a/old", "1"));
+
+        await(map.write(List.of(Write.remove("a/old"), Write.put("a/new", "2"), Write.put("b", "3"))));
+        final Changes<String, String> second = told.take();
+        watch.close();
+        open(side == Side.NODE ? Side.CLIENT : Side.NODE).watchChanges("a/", first.place(), told::add);
+
+        assertThat(List.of(second, told.take())).allSatisfy(changes -> {
+            assertThat(changes.isWhole()).isFalse();
+            assertThat(changes.written()).isEqualTo(Map.of("a/new", "2"));
+            assertThat(changes.removed()).containsExactly("a/old");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldRepeatTheChangesAtWhichAListenerHasFailed(final Side side) throws InterruptedException {
+        final SharedMap<String, String> map = open(side);
+        final BlockingQueue<Set<String>> told = new LinkedBlockingQueue<>();
+        map.watchChanges("", Place.NONE, changes -> {
+            told.add(changes.written().keySet());
+            if (changes.written().size() == 1) {
+                throw new IllegalStateException("on purpose");
+            }
+        });
+        assertThat(told.take()).isEmpty();
+
+        await(map.put("a", "1"));
+        assertThat(told.take()).containsExactly("a");
+        await(map.put("b", "2"));
+        Set<String> next = told.take();
+        while (!next.contains("b")) {
+            next = told.take();
+        }
+
+        assertThat(next).containsExactly("a", "b");
     }
 
     @ParameterizedTest

@@ -27,7 +27,8 @@ class ConsensusChangeTest {
                 0,
                 consensusNs,
                 200,
-                Capabilities.OWN, true);
+                Capabilities.OWN,
+                true);
     }
 
     @Test

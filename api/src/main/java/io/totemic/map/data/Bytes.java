@@ -24,6 +24,16 @@ public record Bytes(byte[] content) implements Comparable<Bytes> {
         return count >= content.length ? this : of(Arrays.copyOf(content, count));
     }
 
+    public boolean startsWith(final Bytes prefix) {
+        return length() >= prefix.length()
+                && Arrays.equals(content, 0, prefix.length(), prefix.content, 0, prefix.length());
+    }
+
+    /** The least bytes that are greater than these. */
+    public Bytes next() {
+        return of(Arrays.copyOf(content, content.length + 1));
+    }
+
     @Override
     public int compareTo(final Bytes other) {
         return Arrays.compareUnsigned(content, other.content);

@@ -4,9 +4,11 @@
  */
 package io.totemic.map.data;
 
+import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 
 /** The entries of a map at one moment: the state of a replica, or what a client has read. Immutable. */
 public interface MapContent {
@@ -34,6 +36,14 @@ public interface MapContent {
 
     /** The keys that have changed since an earlier state; empty if any may have. */
     default Optional<SortedSet<Bytes>> changedSince(final MapContent earlier) {
+        return Optional.empty();
+    }
+
+    /**
+     * The keys from {@code from} on that were written or removed after this place, in their order. Empty if the
+     * removals of that time are not known.
+     */
+    default Optional<Stream<Bytes>> keysChangedAfter(final Place place, final Bytes from) {
         return Optional.empty();
     }
 }

@@ -17,6 +17,7 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.StoredEvent;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -65,11 +66,16 @@ public interface Answer {
     record SessionEnded() implements Answer {}
 
     /** The answer to a heartbeat. A gap in the numbers means that changes may have been missed. */
-    record Status(long number, boolean serving, boolean leaving, List<Lock> locks, List<Changed> changes)
+    record Status(
+            long number, boolean serving, boolean leaving, List<Lock> locks, List<Changed> changes, List<Quiet> quiet)
             implements Answer {
+        public Status {
+            quiet = Objects.requireNonNullElse(quiet, List.of());
+        }
+
         @Override
         public long contentBytes() {
-            return (long) Item.FRAME_BYTES * (locks.size() + changes.size())
+            return (long) Item.FRAME_BYTES * (locks.size() + changes.size() + quiet.size())
                     + changes.stream()
                             .flatMap(each -> each.keys().stream())
                             .mapToLong(key -> key.bytes().length())
@@ -79,6 +85,9 @@ public interface Answer {
 
     /** Without keys, any entry of the watch may have changed. */
     record Changed(long id, List<EncodedKey> keys) {}
+
+    /** No key of this watch has changed after {@code from} and up to {@code until}. */
+    record Quiet(long id, Place from, Place until) {}
 
     enum LockState {
         WAITING,
@@ -92,11 +101,37 @@ public interface Answer {
     /** The client holds the lock for {@code leaseMs} from when it has <i>sent</i> the call that this answers. */
     record Lock(long id, LockState state, Place token, long leaseMs, String explanation) implements Answer {}
 
-    /** {@code size} is that of the whole map. A cursor means that another page follows. */
-    record Entries(Place version, int size, List<Item> entries, String cursor) implements Answer {
+    /**
+     * {@code size} is that of the whole map. A cursor means that another page follows. The last three fields are null
+     * unless this answers a scan with {@code since}.
+     *
+     * @param whole whether these are all entries, and not only those that were written since
+     * @param last the greatest key of a page that has a cursor
+     */
+    record Entries(
+            Place version,
+            int size,
+            List<Item> entries,
+            String cursor,
+            Boolean whole,
+            List<EncodedKey> removed,
+            EncodedKey last)
+            implements Answer {
+        public static Entries of(final Place version, final int size, final List<Item> entries, final String cursor) {
+            return new Entries(version, size, entries, cursor, null, null, null);
+        }
+
+        /** About the length of a removed key in an answer. */
+        public static long bytesOf(final EncodedKey removed) {
+            return (long) Item.FRAME_BYTES + removed.bytes().length();
+        }
+
         @Override
         public long contentBytes() {
-            return entries.stream().mapToLong(Item::bytes).sum();
+            return entries.stream().mapToLong(Item::bytes).sum()
+                    + (removed == null
+                            ? 0
+                            : removed.stream().mapToLong(Entries::bytesOf).sum());
         }
     }
 

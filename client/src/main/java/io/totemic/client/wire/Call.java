@@ -63,7 +63,7 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs a new version, and must be null unless it is used.
      */
-    int VERSION = 2;
+    int VERSION = 3;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -212,11 +212,23 @@ public sealed interface Call {
 
     record Count(String map, boolean create, Long timeoutMs) implements ToMap {}
 
-    /** A later page needs the cursor of the page before it, and the last key of that page. */
-    record Scan(String map, boolean create, Long timeoutMs, EncodedKey prefix, String cursor, EncodedKey after)
+    /**
+     * A later page needs the cursor of the page before it, and the last key of that page. With {@code since}, only what
+     * has changed after that place is read.
+     */
+    record Scan(
+            String map, boolean create, Long timeoutMs, EncodedKey prefix, String cursor, EncodedKey after, Place since)
             implements ToMap {
+        /** The first version that has {@code since}. */
+        public static final int RESUMING_VERSION = 3;
+
         public Scan {
             Limits.require(cursor == null || after != null, "a cursor needs the last key as \"after\"");
+        }
+
+        @Override
+        public int sinceVersion() {
+            return since == null ? ToMap.super.sinceVersion() : RESUMING_VERSION;
         }
     }
 

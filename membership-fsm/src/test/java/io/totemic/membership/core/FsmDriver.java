@@ -71,7 +71,8 @@ final class FsmDriver {
                         sendJoinNs,
                         CONSENSUS_NS,
                         MERGE_NS,
-                        Capabilities.OWN, true)
+                        Capabilities.OWN,
+                        true)
                 .with(Capabilities.NONE);
     }
 

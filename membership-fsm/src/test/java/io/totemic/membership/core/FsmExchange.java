@@ -196,7 +196,8 @@ final class FsmExchange {
                     0,
                     CONSENSUS_NS,
                     FsmDriver.MERGE_NS,
-                    capabilities, true);
+                    capabilities,
+                    true);
             fsm = new MembershipFsm(settings, bound -> bound / 2);
         }
 

@@ -30,7 +30,8 @@ class ReloadedSettingsTest {
                         0,
                         consensusNs,
                         FsmDriver.MERGE_NS,
-                        Capabilities.OWN, true)
+                        Capabilities.OWN,
+                        true)
                 .with(Capabilities.NONE);
     }
 

@@ -12,12 +12,12 @@ import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +49,7 @@ final class ClientSession {
     /** The changed keys of each watch that has changes; none if any key may have changed. */
     private final Map<Long, Set<Bytes>> changes = new LinkedHashMap<>();
 
+    private final QuietTimes quietTimes;
     private final List<Parked> parked = new ArrayList<>();
     private Heartbeat heartbeat;
     private long lastStatus;
@@ -59,6 +60,7 @@ final class ClientSession {
         this.id = id;
         this.ofTypes = ofTypes;
         this.allWatches = allWatches;
+        quietTimes = new QuietTimes(allWatches, nowNs);
         activeAtNs = nowNs;
     }
 
@@ -142,16 +144,23 @@ final class ClientSession {
             return Refusal.TOO_MANY_WATCHES.because("the session or its node has no room for another watch");
         }
         watches.put(watch.id(), watch);
+        quietTimes.add(watch);
         return new Answer.Done();
     }
 
     void onUnwatch(final long watchId) {
-        Optional.ofNullable(watches.remove(watchId)).ifPresent(allWatches::remove);
+        final Watches.Watch watch = watches.remove(watchId);
+        if (watch != null) {
+            quietTimes.remove(watch);
+            allWatches.remove(watch);
+        }
         changes.remove(watchId);
     }
 
-    /** The key is null if any may have changed. */
-    void onChanged(final long watchId, final Bytes key) {
+    /** The key has changed by the time of this place. It is null if any key may have. */
+    void onChanged(final Watches.Watch watch, final Bytes key, final Place now) {
+        final long watchId = watch.id();
+        quietTimes.onChanged(watch, now);
         if (key == null
                 || notedBytes + key.length() > NOTED_BYTES_MAX
                 || Set.of().equals(changes.get(watchId))) {
@@ -188,7 +197,8 @@ final class ClientSession {
                     locks.values().stream()
                             .map(lock -> lock.report(heartbeat.arrivedNs, nowNs))
                             .toList(),
-                    takeChanges()));
+                    takeChanges(),
+                    quietTimes.take(isLeaving, nowNs)));
             heartbeat = null;
             activeAtNs = nowNs;
         }

@@ -6,12 +6,14 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.StateName;
 import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
 import io.totemic.spi.Followed;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -32,6 +34,9 @@ final class Watches {
 
         /** Null while the state is not open. */
         private Followed followed;
+
+        /** The changes up to here are noted with the sessions; {@link Place#NONE} if any key may have changed. */
+        private Place notedAt = Place.NONE;
     }
 
     private final States states;
@@ -73,6 +78,11 @@ final class Watches {
         }
     }
 
+    /** The place up to which the sessions know of all changes of this state, which is being watched. */
+    Place notedAt(final StateName state) {
+        return byState.get(state).notedAt;
+    }
+
     /** Follows the states that were opened since. */
     void onTick() {
         byState.forEach(this::follow);
@@ -83,8 +93,9 @@ final class Watches {
             // The last news of a state that was closed may not have been collected.
             collect(name);
             state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
+            state.notedAt = Place.NONE;
             if (state.followed != null) {
-                noteAll(state);
+                noteAll(state, Place.NONE);
             }
         }
     }
@@ -93,24 +104,25 @@ final class Watches {
     void collect(final StateName name) {
         final OfState state = byState.get(name);
         if (state != null && state.followed != null) {
-            state.followed
-                    .takeChanges()
-                    .get()
-                    .ifPresentOrElse(keys -> keys.forEach(key -> note(state, key)), () -> noteAll(state));
+            final Optional<SortedSet<Bytes>> changed =
+                    state.followed.takeChanges().get();
+            final Place now = state.followed.takenAt().get();
+            changed.ifPresentOrElse(keys -> keys.forEach(key -> note(state, key, now)), () -> noteAll(state, now));
+            state.notedAt = now;
         }
     }
 
-    private static void noteAll(final OfState state) {
-        state.byKey.values().forEach(watches -> watches.forEach(watch -> watch.session.onChanged(watch.id, null)));
+    private static void noteAll(final OfState state, final Place now) {
+        state.byKey.values().forEach(watches -> watches.forEach(watch -> watch.session.onChanged(watch, null, now)));
     }
 
-    private static void note(final OfState state, final Bytes key) {
+    private static void note(final OfState state, final Bytes key, final Place now) {
         Stream.concat(
                         state.byKey.getOrDefault(key, Set.of()).stream(),
                         state.prefixLengths.keySet().stream()
                                 .filter(length -> length < key.length())
                                 .flatMap(length -> state.byKey.getOrDefault(key.first(length), Set.of()).stream())
                                 .filter(Watch::isPrefix))
-                .forEach(watch -> watch.session.onChanged(watch.id, key));
+                .forEach(watch -> watch.session.onChanged(watch, key, now));
     }
 }

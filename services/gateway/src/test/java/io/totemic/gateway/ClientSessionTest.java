@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +39,10 @@ final class ClientSessionTest {
         return question.answer();
     }
 
+    private Watches.Watch watch(final long id) {
+        return new Watches.Watch(session, id, new StateName(MapStore.KIND, "map"), Bytes.of(new byte[0]), false);
+    }
+
     @Test
     void shouldHoldAHeartbeatBackForFiveSecondsAtMost() {
         final var answer = heartbeat(Long.MAX_VALUE);
@@ -43,7 +50,7 @@ final class ClientSessionTest {
         assertThat(answer).isNotDone();
 
         session.review(true, false, 5 * SECOND_NS);
-        assertThat(answer).isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of()));
+        assertThat(answer).isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of(), List.of()));
     }
 
     @Test
@@ -58,9 +65,9 @@ final class ClientSessionTest {
     void shouldSayThatAnyKeyMayHaveChangedInsteadOfNotingTooMany() {
         final var answer = heartbeat(1_000);
         final Bytes key = Bytes.of(new byte[1]);
-        session.onChanged(1, key);
-        session.onChanged(2, Bytes.of(new byte[20_000]));
-        session.onChanged(2, key);
+        session.onChanged(watch(1), key, Place.NONE);
+        session.onChanged(watch(2), Bytes.of(new byte[20_000]), Place.NONE);
+        session.onChanged(watch(2), key, Place.NONE);
         session.review(true, false, 0);
 
         assertThat(((Answer.Status) answer.getNow(null)).changes())

@@ -6,12 +6,14 @@ package io.totemic.map.core;
 
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Stored;
+import io.totemic.replicated.Place;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.Spliterator;
@@ -84,6 +86,12 @@ final class EntryTree extends AbstractMap<Bytes, Stored> implements SortedMap<By
         }
         final int index = (int) (path % TreeNode.WIDTH_MAX);
         return node.withChild(index, with(node.children[index], path >>> INDEX_BITS, slot, value));
+    }
+
+    /** The least key from {@code from} on that was written after this place. Skips the subtrees that were not. */
+    Optional<Bytes> firstWrittenAfter(final Place place, final Bytes from) {
+        return Optional.ofNullable(root.firstWrittenAfter(place, from.content()))
+                .map(Bytes::of);
     }
 
     /** How many keys of the whole tree are less than this one. */

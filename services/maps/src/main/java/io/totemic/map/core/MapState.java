@@ -27,7 +27,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.pcollections.TreePSet;
 
 /**
@@ -159,7 +161,9 @@ public final class MapState implements MapContent, Timed {
 
     /** About the memory that the map needs. */
     public long heapBytes() {
-        return bytes() + (long) LIFETIME_BYTES * (endings.size() + owned.size());
+        return bytes()
+                + (long) LIFETIME_BYTES * (endings.size() + owned.size())
+                + notes.removals().heapBytes();
     }
 
     /** What its long keys and values waste beside {@link #heapBytes}. */
@@ -214,6 +218,23 @@ public final class MapState implements MapContent, Timed {
                 .filter(key -> !entries.containsKey(key))
                 .forEach(keys::add);
         return keys;
+    }
+
+    @Override
+    public Optional<Stream<Bytes>> keysChangedAfter(final Place place, final Bytes from) {
+        return notes.removals().since(place).map(removed -> {
+            final Function<Bytes, Optional<Bytes>> firstFrom = least -> Stream.concat(
+                            entries.firstWrittenAfter(place, least).stream(), Stream.ofNullable(removed.ceiling(least)))
+                    .min(Comparator.naturalOrder());
+            return Stream.iterate(firstFrom.apply(from), Optional::isPresent, key -> key.map(Bytes::next)
+                            .flatMap(firstFrom))
+                    .map(Optional::orElseThrow);
+        });
+    }
+
+    /** The same entries on a replica that knows of no change up to this place. */
+    public MapState beginningAt(final Place place) {
+        return with(notes.with(Removals.after(place)));
     }
 
     /** The keys that have another spelling; none unless {@link #indexedBy} was called. */
@@ -304,11 +325,12 @@ public final class MapState implements MapContent, Timed {
                         before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
                     case CHECK -> before;
                 };
-        return change.action() == Change.Action.CHECK ? this : replace(slot, after, isCanonical);
+        return change.action() == Change.Action.CHECK ? this : replace(slot, after, isCanonical, version);
     }
 
-    /** The state with {@code after} in this slot; null stands for no entry. */
-    private MapState replace(final EntryTree.Slot slot, final Stored after, final boolean isCanonical) {
+    /** The state with {@code after} in this slot, by the step at this place; null stands for no entry. */
+    private MapState replace(
+            final EntryTree.Slot slot, final Stored after, final boolean isCanonical, final Place place) {
         final Bytes key = slot.key();
         final Stored before = slot.value();
         if (before == null && after == null) {
@@ -344,6 +366,7 @@ public final class MapState implements MapContent, Timed {
         } else if (after == null) {
             index = index.minus(key, newEntries);
         }
+        final Notes noted = after == null ? notes.with(notes.removals().plus(key, place, newBytes)) : notes;
         return new MapState(
                 newEntries,
                 newEndings,
@@ -352,7 +375,7 @@ public final class MapState implements MapContent, Timed {
                 newPadding,
                 tick,
                 fences,
-                isVisible ? notes.afterChange(key, index, newBytes) : notes);
+                isVisible ? noted.afterChange(key, index, newBytes) : noted);
     }
 
     private boolean isIndexed(final Bytes key, final Stored stored) {
@@ -365,7 +388,7 @@ public final class MapState implements MapContent, Timed {
     }
 
     /** Counts a tick, and removes the entries that end with it. */
-    public Outcome tick(final MapCommand.Tick next) {
+    public Outcome tick(final MapCommand.Tick next, final Place place) {
         if (next.number() != tick + 1) {
             return new Outcome(this, new MapResult.Ticked(false));
         }
@@ -378,7 +401,7 @@ public final class MapState implements MapContent, Timed {
                     slot.value() != null && slot.value().endsAtTick() == ending.tick(),
                     "tick %s would remove an entry that does not end then",
                     ending.tick());
-            left = left.replace(slot, null, false);
+            left = left.replace(slot, null, false, place);
         }
         return new Outcome(left, new MapResult.Ticked(true));
     }
@@ -389,21 +412,21 @@ public final class MapState implements MapContent, Timed {
         for (final Map.Entry<Bytes, Stored> entry : entries.entrySet()) {
             final Stored moved = entry.getValue().renumbered(places);
             if (!moved.version().equals(entry.getValue().version())) {
-                next = next.replace(next.entries.slotOf(entry.getKey()), moved, false);
+                next = next.replace(next.entries.slotOf(entry.getKey()), moved, false, moved.version());
             }
         }
         return next;
     }
 
     /** Removes the entries that belong to replicas other than these, and all claims. */
-    public MapState retain(final SortedSet<GroupMember> stayed) {
+    public MapState retain(final SortedSet<GroupMember> stayed, final Place place) {
         MapState left = with(notes.withoutClaims());
         for (final Bytes key : owned) {
             final Stored stored = entries.get(key);
             Invariants.check(
                     stored != null && stored.owner() != null, "an entry without an owner is indexed as ephemeral");
             if (!stayed.contains(stored.owner())) {
-                left = left.replace(left.entries.slotOf(key), null, false);
+                left = left.replace(left.entries.slotOf(key), null, false, place);
             }
         }
         return left;

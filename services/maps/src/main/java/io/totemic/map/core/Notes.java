@@ -18,16 +18,20 @@ import java.util.List;
  *
  * @param claims oldest first
  */
-record Notes(RecentKeys recent, Spellings spellings, Starts starts, List<Claim> claims) {
+record Notes(RecentKeys recent, Removals removals, Spellings spellings, Starts starts, List<Claim> claims) {
     /** Further claims are ignored, and their functions compete without one. */
     static final int CLAIMS_MAX = 256;
 
     static Notes of(final Spellings spellings) {
-        return new Notes(RecentKeys.NONE, spellings, Starts.NONE, List.of());
+        return new Notes(RecentKeys.NONE, Removals.UNKNOWN, spellings, Starts.NONE, List.of());
     }
 
     Notes afterChange(final Bytes key, final Spellings now, final long mapBytes) {
-        return new Notes(recent.plus(key, mapBytes), now, starts, claims);
+        return new Notes(recent.plus(key, mapBytes), removals, now, starts, claims);
+    }
+
+    Notes with(final Removals other) {
+        return new Notes(recent, other, spellings, starts, claims);
     }
 
     /** After a write that was made during this tick. */
@@ -39,6 +43,7 @@ record Notes(RecentKeys recent, Spellings spellings, Starts starts, List<Claim> 
         }
         return new Notes(
                 recent,
+                removals,
                 spellings,
                 isTimed ? starts.plus(tick + hints.spareTicks()) : starts,
                 hints.turn() == null ? claims : claimsAfter(write, writer, place));
@@ -55,10 +60,10 @@ record Notes(RecentKeys recent, Spellings spellings, Starts starts, List<Claim> 
     }
 
     Notes atTick(final long tick) {
-        return new Notes(recent, spellings, starts.at(tick), claims);
+        return new Notes(recent, removals, spellings, starts.at(tick), claims);
     }
 
     Notes withoutClaims() {
-        return new Notes(recent, spellings, starts, List.of());
+        return new Notes(recent, removals, spellings, starts, List.of());
     }
 }

@@ -5,6 +5,7 @@
 package io.totemic.map.core;
 
 import io.totemic.map.data.Stored;
+import io.totemic.replicated.Place;
 import java.util.Arrays;
 
 /**
@@ -13,7 +14,7 @@ import java.util.Arrays;
  */
 final class TreeNode {
 
-    static final TreeNode EMPTY = new TreeNode(new byte[0][], new Stored[0], null, 0);
+    static final TreeNode EMPTY = new TreeNode(new byte[0][], new Stored[0], null, 0, Place.NONE);
 
     /** A wider node makes a search shorter, and its copy longer. */
     static final int WIDTH_MAX = 32;
@@ -29,7 +30,12 @@ final class TreeNode {
     /** Number of entries below this node. */
     final int size;
 
-    private TreeNode(final byte[][] keys, final Stored[] values, final TreeNode[] children, final int size) {
+    /** No entry below this node has a later version. The entry that had this one may be gone. */
+    final Place latest;
+
+    private TreeNode(
+            final byte[][] keys, final Stored[] values, final TreeNode[] children, final int size, final Place latest) {
+        this.latest = latest;
         this.keys = keys;
         this.values = values;
         this.children = children;
@@ -37,17 +43,31 @@ final class TreeNode {
     }
 
     static TreeNode leaf(final byte[][] keys, final Stored[] values) {
-        return new TreeNode(keys, values, null, keys.length);
+        Place latest = Place.NONE;
+        for (final Stored value : values) {
+            latest = laterOf(latest, value.version());
+        }
+        return leaf(keys, values, latest);
+    }
+
+    private static TreeNode leaf(final byte[][] keys, final Stored[] values, final Place latest) {
+        return new TreeNode(keys, values, null, keys.length, latest);
+    }
+
+    private static Place laterOf(final Place one, final Place other) {
+        return other.compareTo(one) > 0 ? other : one;
     }
 
     static TreeNode above(final TreeNode[] children) {
         final byte[][] keys = new byte[children.length][];
         int size = 0;
+        Place latest = Place.NONE;
         for (int i = 0; i < children.length; i++) {
             keys[i] = children[i].keys[0];
             size += children[i].size;
+            latest = laterOf(latest, children[i].latest);
         }
-        return new TreeNode(keys, null, children, size);
+        return new TreeNode(keys, null, children, size, latest);
     }
 
     boolean isLeaf() {
@@ -78,19 +98,41 @@ final class TreeNode {
         return found >= 0 ? found : Math.max(0, -found - 2);
     }
 
+    /** The least key from {@code from} on whose entry has a later version than {@code place}; null if there is none. */
+    byte[] firstWrittenAfter(final Place place, final byte[] from) {
+        if (latest.compareTo(place) <= 0) {
+            return null;
+        }
+        if (isLeaf()) {
+            final int found = search(from);
+            for (int i = found < 0 ? -found - 1 : found; i < keys.length; i++) {
+                if (values[i].version().compareTo(place) > 0) {
+                    return keys[i];
+                }
+            }
+            return null;
+        }
+        byte[] first = null;
+        for (int i = childFor(from); first == null && i < children.length; i++) {
+            first = children[i].firstWrittenAfter(place, from);
+        }
+        return first;
+    }
+
     /** This leaf with another value, or without the entry if that is null. {@code found} is from {@link #search}. */
     TreeNode withEntry(final int found, final byte[] key, final Stored value) {
         if (found < 0) {
             return leaf(
                     splice(keys, -found - 1, 0, new byte[][] {key}),
-                    splice(values, -found - 1, 0, new Stored[] {value}));
+                    splice(values, -found - 1, 0, new Stored[] {value}),
+                    laterOf(latest, value.version()));
         }
         if (value == null) {
-            return leaf(splice(keys, found, 1, EMPTY.keys), splice(values, found, 1, EMPTY.values));
+            return leaf(splice(keys, found, 1, EMPTY.keys), splice(values, found, 1, EMPTY.values), latest);
         }
         final Stored[] changed = values.clone();
         changed[found] = value;
-        return leaf(keys, changed);
+        return leaf(keys, changed, laterOf(latest, value.version()));
     }
 
     /** This node with another child, which is split or joined with a neighbour if its width demands that. */
@@ -104,7 +146,8 @@ final class TreeNode {
         }
         final TreeNode[] changed = children.clone();
         changed[index] = child;
-        return new TreeNode(keys, null, changed, size - children[index].size + child.size);
+        return new TreeNode(
+                keys, null, changed, size - children[index].size + child.size, laterOf(latest, child.latest));
     }
 
     /** The root of a tree with the entries of this node, which may have any width. */

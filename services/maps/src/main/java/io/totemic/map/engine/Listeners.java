@@ -7,12 +7,14 @@ package io.totemic.map.engine;
 import io.totemic.async.Refresh;
 import io.totemic.calls.PendingCalls;
 import io.totemic.log.NodeLoggers;
+import io.totemic.map.Changes;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Difference;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
@@ -113,10 +115,9 @@ final class Listeners<K, V> {
         }
     }
 
-    private final class OfPrefix extends Listener {
-        private final K prefix;
+    private abstract class OfPrefix extends Listener {
+        final K prefix;
         private final String text;
-        private final BiConsumer<K, Optional<Entry<V>>> listener;
 
         /** The map before the changes that it has yet to be told of; null if there are none. */
         private Snapshot<K, V> before = Snapshot.nothing();
@@ -124,9 +125,8 @@ final class Listeners<K, V> {
         /** The keys of those changes; null if any may have changed. */
         private SortedSet<Bytes> keys;
 
-        private OfPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
+        OfPrefix(final K prefix) {
             this.prefix = prefix;
-            this.listener = listener;
             text = EntryCodec.textOf(prefix);
         }
 
@@ -158,6 +158,33 @@ final class Listeners<K, V> {
                 before = null;
                 keys = null;
             }
+            tell(from, now, noted);
+        }
+
+        /**
+         * No key with the prefix has changed between the last call and {@code from}.
+         *
+         * @param noted the keys that have changed since; null if any may have
+         */
+        abstract void tell(Snapshot<K, V> from, Snapshot<K, V> now, SortedSet<Bytes> noted);
+
+        @Override
+        void leave() {
+            remove(byPrefix, text, this);
+            prefixLengths.computeIfPresent(text.length(), (length, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    private final class OfEachKey extends OfPrefix {
+        private final BiConsumer<K, Optional<Entry<V>>> listener;
+
+        private OfEachKey(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
+            super(prefix);
+            this.listener = listener;
+        }
+
+        @Override
+        void tell(final Snapshot<K, V> from, final Snapshot<K, V> now, final SortedSet<Bytes> noted) {
             final EntryCodec<K, V> codec = now.codec();
             (noted == null
                             ? Stream.of(from, now)
@@ -169,11 +196,41 @@ final class Listeners<K, V> {
                     .forEach(key -> guarded(
                             () -> listener.accept(codec.key(key), codec.find(EncodedKey.exactly(key), now.state()))));
         }
+    }
+
+    private final class OfChanges extends OfPrefix {
+        private final Consumer<Changes<K, V>> listener;
+
+        /** Where the copy of the listener is. */
+        private Place since;
+
+        /** False before the first call, and after one that has thrown. */
+        private boolean hasTakenAll;
+
+        private OfChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
+            super(prefix);
+            this.since = since;
+            this.listener = listener;
+        }
 
         @Override
-        void leave() {
-            remove(byPrefix, text, this);
-            prefixLengths.computeIfPresent(text.length(), (length, count) -> count == 1 ? null : count - 1);
+        void tell(final Snapshot<K, V> from, final Snapshot<K, V> now, final SortedSet<Bytes> noted) {
+            final boolean mustCall = !hasTakenAll;
+            // Otherwise the removals of other keys would leave a quiet listener behind the horizon.
+            since = hasTakenAll ? from.place() : since;
+            hasTakenAll = false;
+            final Bytes bytes = now.codec().bytesOfPrefix(prefix);
+            final Changes<K, V> changes = new Changes<>(
+                    Difference.of(now.state(), now.place(), since, bytes, bytes),
+                    now.state().entries(),
+                    now.place(),
+                    prefix,
+                    now.codec());
+            if (isOpen() && (mustCall || !changes.isEmpty())) {
+                listener.accept(changes);
+            }
+            since = now.place();
+            hasTakenAll = true;
         }
     }
 
@@ -199,7 +256,14 @@ final class Listeners<K, V> {
     }
 
     Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
-        final OfPrefix added = new OfPrefix(prefix, listener);
+        return start(new OfEachKey(prefix, listener));
+    }
+
+    Subscription watchChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
+        return start(new OfChanges(prefix, since, listener));
+    }
+
+    private Subscription start(final OfPrefix added) {
         return start(added, () -> {
             add(byPrefix, added.text, added);
             prefixLengths.merge(added.text.length(), 1, Integer::sum);

@@ -10,6 +10,7 @@ import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.BlockingCall;
+import io.totemic.map.Changes;
 import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
@@ -24,6 +25,7 @@ import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
 import io.totemic.spi.OpenState;
@@ -244,6 +246,11 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     @Override
     public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
         return listeners.watchPrefix(prefix, listener);
+    }
+
+    @Override
+    public Subscription watchChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
+        return listeners.watchChanges(prefix, since, listener);
     }
 
     /** The same entries, no longer in force. */

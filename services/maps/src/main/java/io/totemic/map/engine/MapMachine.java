@@ -55,13 +55,18 @@ final class MapMachine
             final MapState state, final MapCommand command, final GroupMember sender, final Place place) {
         final MapState.Outcome outcome = command instanceof MapCommand.Write write
                 ? state.write(write, sender, place)
-                : state.tick((MapCommand.Tick) command);
+                : state.tick((MapCommand.Tick) command, place);
         return new Applied<>(outcome.state(), outcome.result());
     }
 
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
-        return state.retain(stayed);
+        return state.retain(stayed, place);
+    }
+
+    @Override
+    public MapState beginningAt(final MapState state, final Place place) {
+        return state.beginningAt(place);
     }
 
     @Override

@@ -73,7 +73,7 @@ final class MapRequests implements ClientRequests {
     public Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
         final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
         map.follow(onChanged);
-        return Optional.of(new Followed(map::isClosed, map::takeChanges, map::unfollow));
+        return Optional.of(new Followed(map::isClosed, map::takeChanges, map::takenAt, map::unfollow));
     }
 
     /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
@@ -115,7 +115,7 @@ final class MapRequests implements ClientRequests {
         return map.read(interest).thenApply(moment -> {
             final Optional<Stored> found =
                     call instanceof Call.Get get ? get.key().in(moment.state()) : Optional.empty();
-            return new Answer.Entries(
+            return Answer.Entries.of(
                     moment.place(),
                     moment.state().entries().size(),
                     found.map(Answer.Item::of).stream().toList(),

@@ -12,6 +12,7 @@ import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
+import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletionStage;
@@ -25,9 +26,9 @@ final class ProxyMap {
     private final MapCalls<?, ?> calls;
 
     /** The state up to which changes were taken; null if any entry may have changed since. */
-    private MapContent taken;
+    private Snapshot<?, ?> taken;
 
-    private MapContent shown;
+    private Snapshot<?, ?> shown;
     private boolean isAnnounced;
 
     ProxyMap(final MapCalls<?, ?> calls) {
@@ -89,7 +90,7 @@ final class ProxyMap {
     }
 
     private synchronized boolean note(final Snapshot<?, ?> map) {
-        shown = map.isServing() ? map.state() : null;
+        shown = map.isServing() ? map : null;
         taken = map.isServing() ? taken : null;
         final boolean isNews = map.isServing() && !isAnnounced;
         isAnnounced |= isNews;
@@ -98,9 +99,15 @@ final class ProxyMap {
 
     /** The keys that have changed since the last call; empty if any may have. */
     synchronized Optional<SortedSet<Bytes>> takeChanges() {
-        final Optional<SortedSet<Bytes>> keys = taken == null ? Optional.empty() : shown.changedSince(taken);
+        final Optional<SortedSet<Bytes>> keys =
+                taken == null ? Optional.empty() : shown.state().changedSince(taken.state());
         taken = shown;
         isAnnounced = false;
         return keys;
+    }
+
+    /** The place up to which changes were taken; {@link Place#NONE} if the map has not served since. */
+    synchronized Place takenAt() {
+        return taken == null ? Place.NONE : taken.place();
     }
 }

@@ -11,13 +11,16 @@ import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Difference;
 import io.totemic.map.data.Stored;
+import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -56,33 +59,47 @@ final class Scans {
     private Answer page(final Call.Scan call, final Snapshot<?, ?> moment, final long begunNs) {
         final Bytes prefix =
                 call.prefix() == null ? Bytes.of(new byte[0]) : call.prefix().bytes();
-        final Bytes after = call.after() == null ? null : call.after().bytes();
-        final SortedMap<Bytes, Stored> all = moment.state().entries();
+        final Difference changed = Difference.of(
+                moment.state(),
+                moment.place(),
+                Objects.requireNonNullElse(call.since(), Place.NONE),
+                prefix,
+                call.after() == null ? prefix : call.after().bytes().next());
+
         final List<Answer.Item> items = new ArrayList<>();
-        long bytes = 0;
-        for (final var entry : all.tailMap(after == null || after.compareTo(prefix) < 0 ? prefix : after)
-                .entrySet()) {
-            if (!entry.getKey().first(prefix.length()).equals(prefix)) {
-                break;
-            }
-            if (bytes >= PAGE_BYTES) {
-                if (cursors.size() >= CURSORS_MAX) {
-                    return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
-                }
-                final String id = UUID.randomUUID().toString();
-                cursors.put(id, new Cursor(call.map(), moment, begunNs, clock.nowNs()));
-                return new Answer.Entries(moment.place(), all.size(), items, id);
-            }
-            if (!entry.getKey().equals(after)) {
-                final Answer.Item item = new Answer.Item(
-                        EncodedKey.exactly(entry.getKey()),
-                        entry.getValue().value(),
-                        entry.getValue().version());
+        final List<EncodedKey> removed = new ArrayList<>();
+        final Iterator<Bytes> keys = changed.keys().iterator();
+        EncodedKey last = null;
+        for (long bytes = 0; bytes < PAGE_BYTES && keys.hasNext(); ) {
+            last = EncodedKey.exactly(keys.next());
+            final Stored stored = moment.state().entries().get(last.bytes());
+            if (stored == null) {
+                removed.add(last);
+                bytes += Answer.Entries.bytesOf(last);
+            } else {
+                final Answer.Item item = new Answer.Item(last, stored.value(), stored.version());
                 items.add(item);
                 bytes += item.bytes();
             }
         }
-        return new Answer.Entries(moment.place(), all.size(), items, null);
+
+        final String cursor = keys.hasNext() ? UUID.randomUUID().toString() : null;
+        if (cursor != null) {
+            if (cursors.size() >= CURSORS_MAX) {
+                return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
+            }
+            cursors.put(cursor, new Cursor(call.map(), moment, begunNs, clock.nowNs()));
+        }
+        return call.since() == null
+                ? Answer.Entries.of(moment.place(), moment.size(), items, cursor)
+                : new Answer.Entries(
+                        moment.place(),
+                        moment.size(),
+                        items,
+                        cursor,
+                        changed.isWhole(),
+                        removed,
+                        cursor == null ? null : last);
     }
 
     synchronized void onTick(final long nowNs) {

@@ -40,7 +40,7 @@ final class MapStateTest {
     }
 
     private MapResult tick(final long number) {
-        final MapState.Outcome outcome = map.tick(new MapCommand.Tick(number));
+        final MapState.Outcome outcome = map.tick(new MapCommand.Tick(number), new Place(1, ++place));
         map = outcome.state();
         return outcome.result();
     }
@@ -134,7 +134,7 @@ final class MapStateTest {
         write(TWO, new Change(bytes("b"), Condition.ANY, Change.Action.PUT, bytes("1"), Change.FOR_EVER, true));
         write(ONE, put("c", "1", Condition.ANY));
 
-        map = map.retain(new TreeSet<>(List.of(TWO)));
+        map = map.retain(new TreeSet<>(List.of(TWO)), new Place(1, ++place));
 
         assertThat(keys()).containsExactly("b", "c");
     }

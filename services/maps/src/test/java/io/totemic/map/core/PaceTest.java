@@ -63,7 +63,7 @@ final class PaceTest {
 
         MapState next = state;
         while (pace.untilDueNs(laterNs) <= 0) {
-            next = next.tick(new MapCommand.Tick(pace.next())).state();
+            next = next.tick(new MapCommand.Tick(pace.next()), Place.NONE).state();
             pace.onState(next, laterNs);
         }
 
@@ -140,7 +140,7 @@ final class PaceTest {
                             nowMs + 1_000 * (change.ticks() - write.hints().spareTicks()));
                     state = state.write(write, WRITER, new Place(1, nowMs)).state();
                 } else {
-                    state = state.tick((MapCommand.Tick) command).state();
+                    state = state.tick((MapCommand.Tick) command, Place.NONE).state();
                     olderDueMs = state.tick() == before.tick() ? olderDueMs : nowMs + 1_000;
                     for (final Bytes key : state.changedSince(before).orElseThrow()) {
                         late.accept(nowMs - dueMs.remove(key));

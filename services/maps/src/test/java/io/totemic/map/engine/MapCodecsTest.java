@@ -125,8 +125,9 @@ final class MapCodecsTest {
 
         assertThat(state.bytes()).isEqualTo(STATES.get(1).bytes());
         assertThat(state.isTimed()).isTrue();
-        assertThat(state.retain(new TreeSet<>()).entries()).hasSize(1);
-        assertThat(state.tick(new MapCommand.Tick(6)).state().entries()).hasSize(2);
+        assertThat(state.retain(new TreeSet<>(), Place.NONE).entries()).hasSize(1);
+        assertThat(state.tick(new MapCommand.Tick(6), Place.NONE).state().entries())
+                .hasSize(2);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
+import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
 import io.totemic.spi.OpenState;
@@ -40,7 +41,7 @@ final class TopicRequests implements ClientRequests {
             isAnnounced.set(false);
             return Optional.empty();
         };
-        return Optional.of(new Followed(state::isClosed, takeChanges, subscription));
+        return Optional.of(new Followed(state::isClosed, takeChanges, () -> Place.NONE, subscription));
     }
 
     private static CompletionStage<Answer> answer(final Call call, final ProxyTopic topic) {

@@ -42,6 +42,21 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return result;
     }
 
+    /**
+     * This replica has not applied the steps that have led to the state at this place, because it has read the state
+     * from a snapshot, or a new life begins there. The result must be equal to the state; only notes may differ.
+     */
+    default S beginningAt(final S state, final Place place) {
+        return state;
+    }
+
+    /** The same for any machine. */
+    static <S, C, R> S beginningAt(final StateMachine<S, C, R> machine, final S state, final Place place) {
+        return machine instanceof InspectableMachine<S, C, R> inspectable
+                ? inspectable.beginningAt(state, place)
+                : state;
+    }
+
     /** The size of a state. Called after each command. */
     default Footprint footprintOf(final S state) {
         return Footprint.of(estimateBytes(state));

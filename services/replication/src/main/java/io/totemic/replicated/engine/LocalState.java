@@ -129,7 +129,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     }
 
     void onDecoded(final S decoded) {
-        replace(decoded, decodingVersion);
+        replace(InspectableMachine.beginningAt(machine, decoded, decodingVersion.place()), decodingVersion);
         isDecoding = false;
         while (!isDecoding && !waiting.isEmpty()) {
             waitingBytes -= bytesOf(waiting.getFirst());
@@ -196,7 +196,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             report.onOtherDurability(settings.isDurable());
         }
         checkpoint = null;
-        state = machine.retain(state, entry.stayed(), entry.version().place());
+        state = LogReplay.after(entry, state, version, machine, settings.commands());
         store(entry);
         clients.onApplied(state, entry.version(), 0, null, 0);
     }
@@ -249,6 +249,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
                 replay.base(),
                 base.version);
         S next = base.state;
+        Version reached = base.version;
         final long beganNs = nowNs.getAsLong();
         for (final LogEntry entry : replay.entries()) {
             if (nowNs.getAsLong() - beganNs > allowedNs && core.onReplayFailed(out)) {
@@ -256,7 +257,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
                 return;
             }
             try {
-                next = LogReplay.after(entry, next, machine, settings.commands());
+                next = LogReplay.after(entry, next, reached, machine, settings.commands());
+                reached = entry.version();
             } catch (final Exception | LinkageError | AssertionError | StackOverflowError e) {
                 // Otherwise a durable replica would meet the same command at each start.
                 if (!core.onReplayFailed(out)) {

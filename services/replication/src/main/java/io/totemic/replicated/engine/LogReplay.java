@@ -138,28 +138,37 @@ final class LogReplay<S, C> {
         state = StreamingCodec.of(settings.states()).read(snapshot);
         // Only now, because the disk may fail in the middle of the snapshot.
         version = label.version();
+        state = InspectableMachine.beginningAt(machine, state, version.place());
         replicas = label.replicas();
         tail.restartAt(version);
         tail.onStateBytes(snapshotBytes);
     }
 
     private void apply(final LogEntry entry) {
+        final Version before = version;
         version = entry.version();
         entries++;
         tail.add(entry);
-        state = after(entry, state, machine, settings.commands());
+        state = after(entry, state, before, machine, settings.commands());
         if (entry instanceof LogEntry.Agreed agreed) {
             replicas = agreed.replicas();
         }
     }
 
-    /** The state after an entry whose result nobody awaits. */
+    /** The state after an entry whose result nobody awaits. {@code before} is the version of {@code state}. */
     static <S, C> S after(
-            final LogEntry entry, final S state, final StateMachine<S, C, ?> machine, final PayloadCodec<C> commands) {
+            final LogEntry entry,
+            final S state,
+            final Version before,
+            final StateMachine<S, C, ?> machine,
+            final PayloadCodec<C> commands) {
         final Place place = entry.version().place();
-        return entry instanceof LogEntry.Executed executed
-                ? machine.apply(state, commands.decode(executed.command()), executed.sender(), place)
-                        .state()
-                : machine.retain(state, ((LogEntry.Agreed) entry).stayed(), place);
+        if (entry instanceof LogEntry.Executed executed) {
+            return machine.apply(state, commands.decode(executed.command()), executed.sender(), place)
+                    .state();
+        }
+        final S retained = machine.retain(state, ((LogEntry.Agreed) entry).stayed(), place);
+        final boolean isSameLife = place.life() == before.life() && place.index() == before.index() + 1;
+        return isSameLife ? retained : InspectableMachine.beginningAt(machine, retained, place);
     }
 }

@@ -121,6 +121,11 @@ final class RepeatableMachine<S, C, R>
     }
 
     @Override
+    public Remembered<S, R> beginningAt(final Remembered<S, R> state, final Place place) {
+        return new Remembered<>(InspectableMachine.beginningAt(machine, state.state(), place), state.answered());
+    }
+
+    @Override
     public Footprint footprintOf(final Remembered<S, R> state) {
         return InspectableMachine.footprintOf(machine, state.state());
     }

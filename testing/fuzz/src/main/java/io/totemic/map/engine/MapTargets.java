@@ -107,8 +107,9 @@ public final class MapTargets {
 
     private static void apply(final MapState state, final MapCommand command) {
         final MapState applied = MACHINE.apply(state, command, WRITER, PLACE).state();
-        final MapState left =
-                applied.tick(new MapCommand.Tick(applied.tick() + 1)).state().retain(new TreeSet<>());
+        final MapState left = applied.tick(new MapCommand.Tick(applied.tick() + 1), Place.NONE)
+                .state()
+                .retain(new TreeSet<>(), Place.NONE);
         final MapState received = MapCodecs.STATES.decode(MapCodecs.STATES.encode(left));
         Expect.that(
                 received.equals(left) && received.bytes() == left.bytes() && received.isTimed() == left.isTimed(),

@@ -10,6 +10,7 @@ import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,16 @@ final class Application {
         this.stage = stage;
         clientFaults = new ClientFaults(stage.random(), CLIENT_PAUSE_MAX_MS, CLIENT_REPAIRS);
         final Places revisions = new Places("Revisions", stage.findings());
-        workloads = List.of(
+        workloads = new ArrayList<>(List.of(
                 new GuardedCounting(stage, GuardedCounting.Kind.LOCK, revisions),
                 new GuardedCounting(stage, GuardedCounting.Kind.OFFICE, revisions),
                 new GuardedCounting(stage, GuardedCounting.Kind.ROLE, revisions),
                 new Records(stage, revisions),
                 new Jobs(stage),
-                new Events(stage));
+                new Events(stage)));
+        if (Copies.isPartOf(stage)) {
+            workloads.add(new Copies(stage));
+        }
     }
 
     /** Lets each node run the application or a keeper from its next start on. */

@@ -7,6 +7,7 @@ package io.totemic.simulation.application;
 import io.totemic.map.Entry;
 import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.copies.WatchedCopies;
 import io.totemic.simulation.faults.Sickness;
 import java.time.Duration;
 import java.util.Map;
@@ -85,7 +86,7 @@ final class Records implements Workload {
                 snapshot -> {
                     final Map<String, Entry<String>> entries = snapshot.toMap();
                     entries.forEach((key, entry) -> {
-                        if (!key.startsWith(FullBudget.KEY)) {
+                        if (!key.startsWith(FullBudget.KEY) && !key.startsWith(WatchedCopies.KEYS)) {
                             revisions.onSeen(entry.version(), nameOf(key, entry.value()));
                             writes.onSeen(key);
                         }

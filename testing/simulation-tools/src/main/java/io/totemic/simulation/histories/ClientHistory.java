@@ -10,8 +10,10 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.map.Snapshot;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.copies.WatchedCopies;
 import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -34,6 +36,7 @@ import java.util.stream.IntStream;
  * <ul>
  *   <li>No lock has two holders that exclude each other, the election has no two leaders, and tokens grow.
  *   <li>The map is linearizable, and the writes of a client keep their order.
+ *   <li>Each copy that a watcher keeps equals the map at its place.
  *   <li>Each call is answered within its timeout.
  *   <li>In the end watchers know the map, and clients that are gone have left no lock and no ephemeral entry.
  * </ul>
@@ -75,6 +78,7 @@ final class ClientHistory implements History {
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
     private final ClientFaults clientFaults;
+    private final WatchedCopies copies;
     private final List<ClientProcess> all = new ArrayList<>();
     private final List<ClientProcess> living = new ArrayList<>();
     private final Map<Integer, Operation<MapMachine.Change, Long>> operations = new TreeMap<>();
@@ -90,6 +94,7 @@ final class ClientHistory implements History {
         this.cluster = cluster;
         random = cluster.random().split();
         clientFaults = new ClientFaults(random, CLIENT_PAUSE_MAX_MS, 3);
+        copies = new WatchedCopies(cluster.random().split(), this::count);
         variation = Variation.plain(cluster.all().size());
     }
 
@@ -131,13 +136,14 @@ final class ClientHistory implements History {
         cluster.awaitOneRing().runFor(CALM);
         isOver = true;
         checkEnd();
+        copies.mistake().ifPresent(this::mistake);
         return List.copyOf(mistakes);
     }
 
     private ClientProcess startClient() {
         final SimulatedClient client = clientFaults.start(cluster);
         client.drift(DRIFT_MAX_PER_MILLE * random.nextInt(-1, 2));
-        final ClientProcess process = new ClientProcess(this, cluster, client, "client " + all.size());
+        final ClientProcess process = new ClientProcess(this, cluster, client, "client " + all.size(), copies);
         all.add(process);
         living.add(process);
         return process;
@@ -230,6 +236,7 @@ final class ClientHistory implements History {
         all.stream()
                 .filter(process -> !process.hasKeptOrder())
                 .forEach(process -> mistake("Order: a write of " + process + " has overtaken an earlier one"));
+        checkCopies(reader);
         List.copyOf(living).forEach(this::end);
         final TotemicClient last =
                 cluster.runFor(Limits.SESSION_TIMEOUT.plusSeconds(3)).client().totemic();
@@ -243,6 +250,15 @@ final class ClientHistory implements History {
                 .startingWith(ClientProcess.PRESENCE)
                 .keySet()
                 .forEach(key -> mistake("Ephemeral: " + key + " has outlived its client"));
+    }
+
+    private void checkCopies(final ClientProcess reader) {
+        // Entries still end by their TTL, or with the session of a client that was killed.
+        cluster.runFor(Limits.SESSION_TIMEOUT.plusSeconds(3));
+        final Snapshot<String, String> last = cluster.await(reader.copied.read(), LAST);
+        living.stream()
+                .filter(process -> process.copy.lagsBehind(last))
+                .forEach(process -> mistake("Copies: in the end, the copy of " + process + " differs from the map"));
     }
 
     private void checkNumber(final ClientProcess reader, final int key) {

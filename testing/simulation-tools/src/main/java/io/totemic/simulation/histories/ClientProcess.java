@@ -11,6 +11,7 @@ import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.copies.WatchedCopies;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
@@ -43,6 +44,8 @@ final class ClientProcess {
     final SimulatedClient client;
     final Election election;
     final SharedMap<String, Long> map;
+    final SharedMap<String, String> copied;
+    final WatchedCopies.Copy copy;
     final Map<String, Long> watched = new TreeMap<>();
 
     private final ClientHistory history;
@@ -60,7 +63,8 @@ final class ClientProcess {
             final ClientHistory history,
             final SimulatedCluster cluster,
             final SimulatedClient client,
-            final String name) {
+            final String name,
+            final WatchedCopies copies) {
         this.history = history;
         this.cluster = cluster;
         this.client = client;
@@ -72,6 +76,8 @@ final class ClientProcess {
                 NUMBER,
                 (key, entry) -> watched.compute(
                         key, (same, before) -> entry.map(Entry::value).orElse(null)));
+        copied = client.totemic().map("copied", String.class, String.class);
+        copy = copies.open(name, copied);
         expect(map.put(PRESENCE + name, 1L, Lifetime.EPHEMERAL));
     }
 
@@ -100,6 +106,9 @@ final class ClientProcess {
         }
         if (unanswered.values().stream().anyMatch(due -> cluster.now().compareTo(due) > 0)) {
             history.mistake("Answers: a call of " + name + " has outlasted its timeout");
+        }
+        if (beginsCalls) {
+            copy.step();
         }
         final int lot = beginsCalls ? random.nextInt(1_000) : Integer.MAX_VALUE;
         if (lot < 40 && !isCalling) {

@@ -26,7 +26,8 @@ final class ClientHistoryTest {
         });
 
         assertThat(counts)
-                .containsKeys("grants", "locks lost", "calls done", "calls UNKNOWN", "faults: nodes of holders");
+                .containsKeys("grants", "locks lost", "calls done", "calls UNKNOWN", "faults: nodes of holders")
+                .containsKeys("copies made whole", "copies changed");
     }
 
     @Test
