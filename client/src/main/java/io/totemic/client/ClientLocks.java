@@ -8,15 +8,16 @@ import io.totemic.async.Deadline;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
-import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -82,11 +83,14 @@ final class ClientLocks extends ThreadLocks {
 
     private void admit(final LeasedLock lock) {
         if (isClosed) {
-            refuse(lock, TotemicClient.CLOSED, true);
+            refuseForGood(lock, TotemicClient.CLOSED);
             return;
         }
         if (Math.max(byId.size(), waiting.size()) >= Limits.LOCKS_IN_SESSION_MAX) {
-            refuse(lock, "a client can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks", false);
+            refuse(
+                    lock,
+                    LockTable.Reason.FULL,
+                    "a client can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
             return;
         }
         waiting.add(lock);
@@ -107,8 +111,8 @@ final class ClientLocks extends ThreadLocks {
     private void onOverdue(final LeasedLock lock) {
         final Runnable end = () -> refuse(
                 lock,
-                attachment.session() == null ? attachment.obstacles() : "the node has not answered in time",
-                false);
+                LockTable.Reason.NOT_SERVING,
+                attachment.session() == null ? attachment.obstacles() : "the node has not answered in time");
         if (lock.isAccepted && attachment.isServing()) {
             lock.cancelTimer = loop.after(START_OF_TABLE, end);
         } else {
@@ -150,7 +154,8 @@ final class ClientLocks extends ThreadLocks {
             onLock(status, result.sentNs());
         } else if (lock != null && !lock.wasGranted() && result.answer() instanceof Answer.NotDone notDone) {
             switch (notDone.reason()) {
-                case REFUSED, FULL -> refuse(lock, notDone.explanation(), notDone.reason() == Reason.REFUSED);
+                case REFUSED -> refuseForGood(lock, notDone.explanation());
+                case FULL -> refuse(lock, LockTable.Reason.FULL, notDone.explanation());
                 default -> askAgain(lock, notDone.explanation());
             }
         }
@@ -180,8 +185,10 @@ final class ClientLocks extends ThreadLocks {
     private void onEnded(final LeasedLock lock, final Answer.Lock status) {
         if (lock.wasGranted()) {
             lock.revoke();
-        } else if (status.state() == Answer.LockState.BUSY || status.state() == Answer.LockState.FULL) {
-            refuse(lock, status.explanation(), false);
+        } else if (status.state() == Answer.LockState.BUSY) {
+            refuse(lock, LockTable.Reason.BUSY, status.explanation());
+        } else if (status.state() == Answer.LockState.FULL) {
+            refuse(lock, LockTable.Reason.FULL, status.explanation());
         } else {
             askAgain(lock, status.explanation());
         }
@@ -189,25 +196,37 @@ final class ClientLocks extends ThreadLocks {
 
     private void askAgain(final LeasedLock lock, final String why) {
         if (timeLeftMs(lock).orElse(1L) == 0) {
-            refuse(lock, why, false);
+            refuse(
+                    lock,
+                    LockTable.Reason.NOT_SERVING,
+                    Objects.requireNonNullElse(why, "the node has lost the request"));
         } else {
             withdraw(lock, () -> {});
             loop.after(Attachment.PAUSE, () -> begin(lock));
         }
     }
 
-    private void refuse(final LeasedLock lock, final String why, final boolean isFinal) {
+    private void refuse(final LeasedLock lock, final LockTable.Reason reason, final String why) {
+        lock.refusal = lock.outcome.isDone() ? lock.refusal : reason;
+        end(lock, new Refused(why, false));
+    }
+
+    private void refuseForGood(final LeasedLock lock, final String why) {
+        end(lock, new Refused(why, true));
+    }
+
+    private void end(final LeasedLock lock, final Refused refusal) {
         waiting.remove(lock);
         lock.cancelTimer.run();
         withdraw(lock, () -> lock.over.complete(null));
-        lock.outcome.complete(new Refused(why, isFinal));
+        lock.outcome.complete(refusal);
     }
 
     void release(final LeasedLock lock) {
         // The grant may have come after the application gave up.
         loop.heldLocks.remove(lock);
         final Session session = lock.session;
-        refuse(lock, "the request was withdrawn", false);
+        refuse(lock, LockTable.Reason.NOT_SERVING, "the request was withdrawn");
         if (lock.wasGranted()) {
             final var unused = lock.over.thenRun(() -> lock.onReleased(session.equals(attachment.session())));
             session.removeUser();
@@ -285,7 +304,7 @@ final class ClientLocks extends ThreadLocks {
 
     void close() {
         isClosed = true;
-        List.copyOf(waiting).forEach(lock -> refuse(lock, TotemicClient.CLOSED, true));
+        List.copyOf(waiting).forEach(lock -> refuseForGood(lock, TotemicClient.CLOSED));
         byId.values().forEach(LeasedLock::onClosing);
         byId.values().forEach(LeasedLock::revoke);
     }

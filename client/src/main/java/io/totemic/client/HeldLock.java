@@ -14,7 +14,7 @@ import java.util.concurrent.Executor;
  * A lock that was granted to a client, and belongs to no thread. Check {@link #isHeld} before each use of what the lock
  * protects, or pass on the token. Always release it, also after a loss. Safe from any thread.
  */
-public final class HeldLock implements AutoCloseable {
+public final class HeldLock implements Acquisition, AutoCloseable {
     private final LeasedLock lock;
     private final Executor callbacks;
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();

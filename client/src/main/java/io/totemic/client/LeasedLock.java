@@ -7,6 +7,7 @@ package io.totemic.client;
 import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.lock.LockGrant;
+import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.replicated.Place;
@@ -30,6 +31,9 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     final long requestedNs;
     final CompletableFuture<ThreadLocks.Outcome> outcome = new CompletableFuture<>();
     final CompletableFuture<Void> over = new CompletableFuture<>();
+
+    /** Why the lock was not granted. It is set before {@link #outcome} completes with a refusal. */
+    volatile LockTable.Reason refusal;
 
     // Used only by the loop.
     Session session;

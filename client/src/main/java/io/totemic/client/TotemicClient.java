@@ -160,15 +160,27 @@ public final class TotemicClient implements Coordinator {
 
     /**
      * Requests a lock without blocking. Completes with nothing if the lock was not granted in time, and fails with
-     * {@code IllegalStateException} if it never will be. Cancelling the future withdraws the request.
+     * {@code IllegalStateException} if it never will be. Cancelling the future withdraws the request. An empty
+     * result does not mean that somebody else has the lock; {@link #attempt} tells that.
      *
      * @param wait how long to wait for other holders; null to wait as long as necessary
      */
     public CompletionStage<Optional<HeldLock>> acquire(final String key, final Mode mode, final Duration wait) {
+        return request(
+                key, mode, wait, result -> result instanceof HeldLock held ? Optional.of(held) : Optional.empty());
+    }
+
+    /** Like {@link #acquire}, but says why a lock was not granted. */
+    public CompletionStage<Acquisition> attempt(final String key, final Mode mode, final Duration wait) {
+        return request(key, mode, wait, result -> result);
+    }
+
+    private <T> CompletionStage<T> request(
+            final String key, final Mode mode, final Duration wait, final Function<Acquisition, T> result) {
         ThreadLocks.check(key, wait);
         final LeasedLock.Wish wish = new LeasedLock.Wish(key, null, Objects.requireNonNull(mode, "mode"), wait);
         final Executor callbacks = loop.transport.callbacks();
-        final Grant<Optional<HeldLock>> reply = new Grant<>(dropped -> {
+        final Grant<T> reply = new Grant<>(dropped -> {
             if ((dropped instanceof Optional<?> maybe ? maybe.orElse(null) : dropped) instanceof HeldLock held
                     && held.key().equals(key)) {
                 held.close();
@@ -183,8 +195,10 @@ public final class TotemicClient implements Coordinator {
                         if (outcome instanceof ThreadLocks.Refused refused && (refused.isFinal() || wait == null)) {
                             reply.fail(new IllegalStateException(
                                     "lock " + key + " cannot be granted: " + refused.explanation()));
-                        } else if (!reply.deliver(
-                                outcome instanceof ThreadLocks.Granted ? Optional.of(held) : Optional.empty())) {
+                        } else if (!reply.deliver(result.apply(
+                                outcome instanceof ThreadLocks.Refused refused
+                                        ? new Acquisition.NotGranted(lock.refusal, refused.explanation())
+                                        : held))) {
                             lock.release();
                         }
                     },

@@ -8,11 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
+import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node that grants a lease of a second once, and never renews it. */
 final class ClientLocksTest {
@@ -61,5 +66,32 @@ final class ClientLocksTest {
         held.close();
         node.runFor(Duration.ofSeconds(1));
         assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldSayWhyALockIsNotGranted(final LockTable.Reason reason) {
+        node.answers = call -> call instanceof Call.Acquire acquire
+                ? new Answer.Lock(acquire.id(), Answer.LockState.valueOf(reason.name()), null, 0, "in these words")
+                : new Answer.Done();
+
+        final var attempt = client.attempt("a", Mode.EXCLUSIVE, Duration.ZERO);
+        final var acquired = client.acquire("a", Mode.EXCLUSIVE, Duration.ZERO);
+        node.runFor(Duration.ofSeconds(1));
+
+        assertThat(attempt).isCompletedWithValue(new Acquisition.NotGranted(reason, "in these words"));
+        assertThat(acquired).isCompletedWithValue(Optional.empty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TOO_MANY_LOCKS, FULL", "NODE_BUSY, NOT_SERVING", "STATE_NOT_SERVING, NOT_SERVING"})
+    void shouldNotCallALockBusyThatTheNodeDoesNotRequest(final Refusal code, final LockTable.Reason reason) {
+        node.answers = call -> call instanceof Call.Acquire ? code.because("no") : new Answer.Done();
+
+        final var attempt = client.attempt("a", Mode.EXCLUSIVE, Duration.ZERO);
+        node.runFor(Duration.ofSeconds(10));
+
+        assertThat(attempt)
+                .isCompletedWithValueMatching(result -> ((Acquisition.NotGranted) result).reason() == reason);
     }
 }

@@ -4,19 +4,20 @@
  */
 package io.totemic.daemon.shell;
 
+import io.totemic.client.Acquisition;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.supervise.Guard;
+import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -38,8 +39,8 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit status, unless it is that of the command:%n",
         exitCodeList = {
             "2:an option is wrong",
-            "69:no server serves this client",
-            "75:the lock was not granted in time",
+            "69:no server serves this client, or the lock is refused although nobody else may have it",
+            "75:others have held the lock for the whole wait",
             "76:the lock was lost, and the command was stopped"
         })
 public final class LockCommand implements Callable<Integer> {
@@ -74,7 +75,7 @@ public final class LockCommand implements Callable<Integer> {
             names = {"-E", "--conflict-exit-code"},
             paramLabel = "N",
             defaultValue = "75",
-            description = "Exit status if the lock was not granted in time; by default ${DEFAULT-VALUE}.")
+            description = "Exit status if others hold the lock; by default ${DEFAULT-VALUE}.")
     private int conflictStatus;
 
     @Option(
@@ -127,18 +128,22 @@ public final class LockCommand implements Callable<Integer> {
         try (TotemicClient client = builder.connect()) {
             // A signal during the wait withdraws the request, which would otherwise delay those behind it.
             Runtime.getRuntime().addShutdownHook(new Thread(client::close, "totemic-signal"));
-            final Optional<HeldLock> lock = client.acquire(
+            final Acquisition result = client.attempt(
                             name, isShared ? Mode.SHARED : Mode.EXCLUSIVE, isImmediate ? Duration.ZERO : timeout)
                     .toCompletableFuture()
                     .get();
-            if (lock.isEmpty()) {
-                return client.isReady() ? conflictStatus : fail(UNAVAILABLE, "no server with quorum answers");
+            if (result instanceof Acquisition.NotGranted refusal) {
+                return refusal.reason() == LockTable.Reason.BUSY
+                        ? conflictStatus
+                        : fail(UNAVAILABLE, "lock " + name + " cannot be granted: " + refusal.explanation());
             }
-            final OptionalInt status = run.run(lock.get(), command, grace);
+
+            final HeldLock lock = (HeldLock) result;
+            final OptionalInt status = run.run(lock, command, grace);
             if (!run.isGone()) {
                 return fail(LOST, "lock " + name + " was lost, and a process of the command cannot be killed");
             }
-            lock.get().close();
+            lock.close();
             return status.orElseGet(() -> fail(LOST, "lock " + name + " was lost, so the command was stopped"));
         } finally {
             guard.end();

@@ -7,9 +7,11 @@ package io.totemic.daemon.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.client.Acquisition;
 import io.totemic.client.HeldLock;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.engine.ProxyLock;
+import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +98,27 @@ final class LockCommandTest {
         assertThat(shell.run("lock -w 100ms b -- echo ran")).isEqualTo(new Shell.Result(75, "", ""));
         assertThat(shell.run("lock -n -s b -- echo ran")).isEqualTo(new Shell.Result(0, "ran\n", ""));
         assertThat(shell.run("lock b echo -s").errors()).contains("write -- before the command");
+    }
+
+    @Test
+    void shouldNotReportAConflictForAFreeLockThatHasNoRoom(@TempDir final Path directory) throws Exception {
+        try (Shell own = new Shell(directory)) {
+            NodeServices.of(own.keeper.totemic()).budget().limitTo(64 * 1024);
+            Acquisition filler;
+            int key = 0;
+            do {
+                filler = own.client
+                        .attempt("filler " + key++, Mode.EXCLUSIVE, Duration.ofSeconds(30))
+                        .toCompletableFuture()
+                        .join();
+            } while (filler instanceof HeldLock);
+
+            final Shell.Result result = own.run("lock -n -E 0 nightly-report -- echo ran");
+
+            assertThat(result.status()).isEqualTo(69);
+            assertThat(result.output()).isEmpty();
+            assertThat(result.errors()).contains("nightly-report cannot be granted", "budget");
+        }
     }
 
     @Test
