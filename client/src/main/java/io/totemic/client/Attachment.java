@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Answered;
 import io.totemic.client.wire.Transport.Failed;
 import io.totemic.client.wire.Transport.Failure;
@@ -31,6 +32,9 @@ final class Attachment {
     static final Duration GRACE = Duration.ofMillis(1_500);
 
     static final Duration PAUSE = Duration.ofMillis(100);
+
+    static final String SESSION_UNKNOWN =
+            "the node has ended the session, or a load balancer has sent the call to another node";
 
     private static final Duration OPENED_WITHIN = Duration.ofSeconds(2);
     private static final int BACKOFF_MAX = 5;
@@ -96,20 +100,20 @@ final class Attachment {
     }
 
     void open() {
-        open(Call.VERSION);
+        open(loop.transport.lineTo(server), Call.VERSION);
     }
 
-    private void open(final Integer version) {
+    private void open(final Transport.Line line, final Integer version) {
         if (isClosed) {
             return;
         }
         final List<Call> calls = List.of(new Call.OpenSession(version));
-        heartbeat = new Exchange(loop, server, calls, OPENED_WITHIN.multipliedBy(backoff()), response -> {
+        heartbeat = new Exchange(loop, line, calls, OPENED_WITHIN.multipliedBy(backoff()), response -> {
             if (version != null && is(response, Failure.MALFORMED)) {
                 // A node of version 1 does not know the field.
-                open(null);
+                open(line, null);
             } else {
-                onOpening(response);
+                onOpening(line, response);
             }
         });
     }
@@ -130,15 +134,13 @@ final class Attachment {
         if (response instanceof Failed failed) {
             return failed.explanation();
         }
-        return answerOf(response) instanceof Answer.NotDone notDone
-                ? notDone.explanation()
-                : "the node has ended the session";
+        return answerOf(response) instanceof Answer.NotDone notDone ? notDone.explanation() : SESSION_UNKNOWN;
     }
 
-    private void onOpening(final Response response) {
+    private void onOpening(final Transport.Line line, final Response response) {
         if (answerOf(response) instanceof Answer.SessionOpened opened) {
             Loop.LOG.info("Attached to node {} at {}", opened.node(), servers.get(server));
-            session = new Session(loop, server, opened);
+            session = new Session(loop, server, line, opened);
             isServing = true;
             lastStatus = 0;
             lacksQuorum = false;
@@ -171,7 +173,7 @@ final class Attachment {
             final Duration wait = isServing ? HEARTBEAT_WAIT : Duration.ZERO;
             final long sentNs = loop.nowNs();
             heartbeat = new Exchange(
-                    loop, server, List.of(new Call.Heartbeat(of.id, wait.toMillis())), wait.plus(GRACE), response -> {
+                    loop, of.line, List.of(new Call.Heartbeat(of.id, wait.toMillis())), wait.plus(GRACE), response -> {
                         if (of.equals(session)) {
                             onHeartbeat(of, response, sentNs);
                         }

@@ -6,8 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.TlsSocket;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URISyntaxException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -18,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /** The settings of a {@link TotemicClient}. Only the token is required. */
@@ -26,9 +24,8 @@ public final class ClientBuilder {
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration TIMEOUT_MAX = Duration.ofDays(200);
-    private static final Pattern LOOPBACK = Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[(::|(0:){7})1]");
 
-    private final List<URI> servers;
+    private final List<ServerUrl> servers;
     private Supplier<String> token;
     private SSLContext tls;
     private Duration timeout = TIMEOUT;
@@ -40,28 +37,8 @@ public final class ClientBuilder {
         }
         this.servers = servers.stream()
                 .flatMap(list -> Arrays.stream(list.split(",", -1)))
-                .map(ClientBuilder::urlOf)
+                .map(ServerUrl::of)
                 .toList();
-    }
-
-    private static URI urlOf(final String server) {
-        final String rule = "the server is \"" + server + "\", must be a URL such as https://host:7627";
-        final URI url;
-        try {
-            url = new URI(server.strip().replaceAll("/+$", ""));
-        } catch (final URISyntaxException e) {
-            throw new IllegalArgumentException(rule, e);
-        }
-        if (url.getHost() == null
-                || url.getQuery() != null
-                || url.getFragment() != null
-                || !Arrays.asList("http", "https").contains(url.getScheme())) {
-            throw new IllegalArgumentException(rule);
-        }
-        if (url.getScheme().equals("http") && !LOOPBACK.matcher(url.getHost()).matches()) {
-            throw new IllegalArgumentException(rule + ": without TLS, anybody on the network could read the token");
-        }
-        return url;
     }
 
     /**
@@ -134,8 +111,11 @@ public final class ClientBuilder {
                     "the client has no token: call tokenFile with the one that the nodes have as --client-token-file");
         }
         // Otherwise all clients would load the first node.
-        final List<URI> shuffled = new ArrayList<>(servers);
+        final List<ServerUrl> shuffled = new ArrayList<>(servers);
         Collections.shuffle(shuffled);
-        return new TotemicClient(new HttpTransport(shuffled, token, Optional.ofNullable(tls)), timeout, createsMaps);
+        return new TotemicClient(
+                new HttpTransport(shuffled, token, Optional.ofNullable(tls), InetAddress::getAllByName),
+                timeout,
+                createsMaps);
     }
 }

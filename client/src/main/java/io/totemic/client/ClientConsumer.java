@@ -178,7 +178,7 @@ final class ClientConsumer {
             if (isCurrent()) {
                 taking = new Exchange(
                         loop,
-                        session.server,
+                        session.line,
                         List.of(new Call.TakeJobs(session.id, number, after, null)),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
                         this::onTaken);

@@ -5,6 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Failed;
 import io.totemic.client.wire.Transport.Failure;
 import io.totemic.client.wire.Transport.Response;
@@ -21,13 +22,13 @@ final class Exchange {
 
     Exchange(
             final Loop loop,
-            final int server,
+            final Transport.Line line,
             final List<Call> calls,
             final Duration timeout,
             final Consumer<Response> onResponse) {
         this.onResponse = onResponse;
         cancelTimer = loop.after(timeout, () -> giveUp("there was no answer within " + timeout.toMillis() + " ms"));
-        abort = loop.transport.send(server, calls, response -> loop.run(() -> end(response)));
+        abort = line.send(calls, response -> loop.run(() -> end(response)));
     }
 
     boolean isOver() {

@@ -11,13 +11,12 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
@@ -28,33 +27,22 @@ final class HttpConnection implements AutoCloseable {
     /** A node that needs room closes connections that were quiet for a second. */
     private static final long TRUSTED_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
-
-    private final URI url;
+    private final ServerUrl url;
     private final Socket tcp = new Socket();
     private InputStream in;
     private OutputStream out;
     private long usedAtNs;
 
-    HttpConnection(final URI url) {
+    HttpConnection(final ServerUrl url) {
         this.url = url;
     }
 
-    void connect(final SSLSocketFactory tls) throws IOException {
-        final boolean isSecure = url.getScheme().equals("https");
-        final int port = url.getPort() >= 0 ? url.getPort() : isSecure ? HTTPS_PORT : HTTP_PORT;
+    void connect(final InetAddress address, final SSLSocketFactory tls) throws IOException {
         tcp.setTcpNoDelay(true);
-        tcp.connect(new InetSocketAddress(url.getHost(), port));
-        final Socket socket = isSecure ? secured(tls, port) : tcp;
+        tcp.connect(new InetSocketAddress(address, url.port()));
+        final Socket socket = url.isSecure() ? TlsSocket.over(tcp, tls, url.host(), url.port()) : tcp;
         in = new BufferedInputStream(socket.getInputStream());
         out = new BufferedOutputStream(socket.getOutputStream());
-    }
-
-    private Socket secured(final SSLSocketFactory tls, final int port) throws IOException {
-        final SSLSocket socket = TlsSocket.checkingNames(tls.createSocket(tcp, url.getHost(), port, true));
-        socket.startHandshake();
-        return socket;
     }
 
     /** Whether the server still has this connection. A write on a closed one would end as unknown. */
@@ -77,7 +65,8 @@ final class HttpConnection implements AutoCloseable {
     }
 
     HttpReply post(final String path, final String token, final byte[] json) throws IOException {
-        final String head = "POST " + url.getRawPath() + path + " HTTP/1.1\r\nHost: " + url.getRawAuthority()
+        final String head = "POST " + url.uri().getRawPath() + path + " HTTP/1.1\r\nHost: "
+                + url.uri().getRawAuthority()
                 + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\nContent-Length: "
                 + json.length + "\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.UTF_8));

@@ -13,12 +13,17 @@ import io.totemic.client.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.URI;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.SynchronousQueue;
@@ -36,6 +41,9 @@ import javax.net.ssl.SSLSocketFactory;
 final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int IDLE_CONNECTIONS_MAX = 32;
+
+    /** As long as any attempt to open a session may take. */
+    private static final Duration RESOLVED_WITHIN = Duration.ofSeconds(10);
 
     /** One batch on its way. Whoever takes its connection decides whether that is closed or used again. */
     private static final class Sending {
@@ -58,14 +66,108 @@ final class HttpTransport extends RealTimeTransport {
             return taken;
         }
 
+        synchronized boolean isAborted() {
+            return isAborted;
+        }
+
         synchronized void abort() {
             isAborted = true;
             take().ifPresent(HttpConnection::close);
         }
     }
 
-    private final List<String> servers;
-    private final List<URI> urls;
+    /** One server, which may have several nodes behind its name. */
+    private final class Server {
+        private final ServerUrl url;
+        private final Addresses addresses;
+
+        /** The idle connections to each address, the one that was used last first. */
+        private final Map<InetAddress, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
+
+        private Server(final ServerUrl url, final Addresses.Resolver resolver) {
+            this.url = url;
+            addresses = new Addresses(url.host(), resolver, senders);
+            // The name server may be down just when the client has to move here.
+            final var unused = addresses.refresh();
+        }
+
+        private Deque<HttpConnection> idleTo(final InetAddress address) {
+            return idle.computeIfAbsent(address, absent -> new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX));
+        }
+
+        private void forgetAllBut(final List<InetAddress> kept) {
+            for (final InetAddress address : idle.keySet()) {
+                if (!kept.contains(address)) {
+                    Optional.ofNullable(idle.remove(address)).ifPresent(HttpTransport::closeAll);
+                }
+            }
+        }
+    }
+
+    /** Keeps the first address that accepts a connection, and looks up nothing after that. */
+    private final class PinnedLine implements Line {
+        private final Server server;
+
+        /** Null until a connection has been made. */
+        private volatile InetAddress address;
+
+        private PinnedLine(final Server server) {
+            this.server = server;
+        }
+
+        @Override
+        public Runnable send(final List<Call> calls, final Consumer<Response> onResponse) {
+            final Sending sending = new Sending();
+            senders.execute(() -> onResponse.accept(exchange(this, calls, sending)));
+            return sending::abort;
+        }
+
+        private HttpConnection connect(final Sending sending) throws IOException {
+            if (address != null) {
+                return connect(address, sending);
+            }
+            final List<InetAddress> all = server.addresses.inTurn(RESOLVED_WITHIN);
+            server.forgetAllBut(all);
+            for (final Iterator<InetAddress> untried = all.iterator(); ; ) {
+                final InetAddress next = untried.next();
+                server.addresses.onTried(next);
+                try {
+                    final HttpConnection connection = connect(next, sending);
+                    address = next;
+                    return connection;
+                } catch (final SocketException refused) {
+                    if (!untried.hasNext() || sending.isAborted()) {
+                        throw refused;
+                    }
+                }
+            }
+        }
+
+        private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
+            final Deque<HttpConnection> open = server.idleTo(to);
+            for (HttpConnection next = open.poll(); next != null; next = open.poll()) {
+                if (sending.use(next).isUsable()) {
+                    return next;
+                }
+            }
+            final HttpConnection fresh = sending.use(new HttpConnection(server.url));
+            fresh.connect(to, tls);
+            return fresh;
+        }
+
+        private void keep(final HttpConnection connection) {
+            if (!server.idleTo(address).offerFirst(connection) || isClosed) {
+                connection.close();
+            }
+        }
+
+        private void closeIdle() {
+            Optional.ofNullable(address).map(server.idle::get).ifPresent(HttpTransport::closeAll);
+        }
+    }
+
+    private final List<String> names;
+    private final List<Server> servers;
     private final SSLSocketFactory tls;
     private final Supplier<String> token;
 
@@ -78,37 +180,38 @@ final class HttpTransport extends RealTimeTransport {
             new SynchronousQueue<>(),
             new DaemonThreads("totemic-client-sender"));
 
-    /** The idle connections to each server, the one that was used last first. */
-    private final List<Deque<HttpConnection>> idle;
-
     private volatile boolean isClosed;
 
-    HttpTransport(final List<URI> urls, final Supplier<String> token, final Optional<SSLContext> tls) {
+    HttpTransport(
+            final List<ServerUrl> urls,
+            final Supplier<String> token,
+            final Optional<SSLContext> tls,
+            final Addresses.Resolver resolver) {
         this.token = token;
-        servers = urls.stream().map(URI::toString).toList();
-        this.urls = urls;
+        names = urls.stream().map(ServerUrl::toString).toList();
+        servers = urls.stream().map(url -> new Server(url, resolver)).toList();
         this.tls =
                 tls.map(SSLContext::getSocketFactory).orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
-        idle = urls.stream()
-                .<Deque<HttpConnection>>map(url -> new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX))
-                .toList();
         // Jackson takes long to start, which must not count against the first server.
         WireJson.encodeCalls(List.of(new Call.OpenSession(Call.VERSION)));
     }
 
     @Override
     public List<String> servers() {
-        return servers;
+        return names;
     }
 
     @Override
     public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
-        final Sending sending = new Sending();
-        senders.execute(() -> onResponse.accept(exchange(server, calls, sending)));
-        return sending::abort;
+        return lineTo(server).send(calls, onResponse);
     }
 
-    private Response exchange(final int server, final List<Call> calls, final Sending sending) {
+    @Override
+    public Line lineTo(final int server) {
+        return new PinnedLine(servers.get(server));
+    }
+
+    private Response exchange(final PinnedLine line, final List<Call> calls, final Sending sending) {
         final byte[] json = WireJson.encodeCalls(calls);
         if (json.length > Limits.BODY_BYTES_MAX) {
             return new Failed(
@@ -117,46 +220,28 @@ final class HttpTransport extends RealTimeTransport {
         }
         boolean mayBeSent = false;
         try {
-            final HttpConnection connection = connect(server, sending);
+            final HttpConnection connection = line.connect(sending);
             mayBeSent = true;
             final HttpReply reply = connection.post("/client/batch?raw=true", token.get(), json);
             if (!reply.isLastOnConnection()) {
-                sending.take().ifPresent(free -> keep(server, free));
+                sending.take().ifPresent(line::keep);
             }
             return reply.status() == HttpURLConnection.HTTP_OK
                     ? new Answered(WireJson.decodeAnswers(reply.body(), calls.size()))
                     : refusalOf(reply);
         } catch (final IOException | RuntimeException e) {
             // What has broken this connection has probably broken the others too.
-            closeAll(idle.get(server));
+            line.closeIdle();
             return mayBeSent
-                    ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(server))
+                    ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(line.server.url))
                     : unsent(e);
         } finally {
             sending.abort();
         }
     }
 
-    private String hintFor(final int server) {
-        return urls.get(server).getScheme().equals("http") ? " (if this port speaks TLS, use https://)" : "";
-    }
-
-    private HttpConnection connect(final int server, final Sending sending) throws IOException {
-        final Deque<HttpConnection> open = idle.get(server);
-        for (HttpConnection next = open.poll(); next != null; next = open.poll()) {
-            if (sending.use(next).isUsable()) {
-                return next;
-            }
-        }
-        final HttpConnection fresh = sending.use(new HttpConnection(urls.get(server)));
-        fresh.connect(tls);
-        return fresh;
-    }
-
-    private void keep(final int server, final HttpConnection connection) {
-        if (!idle.get(server).offerFirst(connection) || isClosed) {
-            connection.close();
-        }
+    private static String hintFor(final ServerUrl url) {
+        return url.isSecure() ? "" : " (if this port speaks TLS, use https://)";
     }
 
     private static void closeAll(final Deque<HttpConnection> connections) {
@@ -207,6 +292,6 @@ final class HttpTransport extends RealTimeTransport {
     @Override
     public void close() {
         isClosed = true;
-        idle.forEach(HttpTransport::closeAll);
+        servers.forEach(server -> server.forgetAllBut(List.of()));
     }
 }

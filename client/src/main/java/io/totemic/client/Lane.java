@@ -259,7 +259,7 @@ final class Lane {
         }
         final Answer answer = ((Answered) response).answers().get(index);
         return answer instanceof Answer.SessionEnded
-                ? new Answer.NotDone(Reason.NOT_READY, "the node has ended the session")
+                ? new Answer.NotDone(Reason.NOT_READY, Attachment.SESSION_UNKNOWN)
                 : answer;
     }
 

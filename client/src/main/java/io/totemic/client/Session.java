@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Response;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ final class Session {
 
     final int version;
     final int server;
+    final Transport.Line line;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Loop loop;
     private final List<Exchange> exchanges = new ArrayList<>();
@@ -37,16 +39,17 @@ final class Session {
     private boolean isLeft;
     private boolean isClosing;
 
-    Session(final Loop loop, final int server, final Answer.SessionOpened opened) {
+    Session(final Loop loop, final int server, final Transport.Line line, final Answer.SessionOpened opened) {
         this.loop = loop;
         this.server = server;
+        this.line = line;
         id = opened.session();
         version = Objects.requireNonNullElse(opened.version(), 1);
         idForWrites = version >= 2 ? id : null;
     }
 
     void send(final List<Call> calls, final Duration timeout, final Consumer<Response> onResponse) {
-        exchanges.add(new Exchange(loop, server, calls, timeout, response -> {
+        exchanges.add(new Exchange(loop, line, calls, timeout, response -> {
             exchanges.removeIf(Exchange::isOver);
             onResponse.accept(response);
             closeIfUnused();

@@ -19,6 +19,10 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.TlsSocket;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -37,6 +41,9 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.IntStream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocketFactory;
 import junit.framework.TestResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -180,6 +187,24 @@ final class ClientOverHttpsTest {
                         .token(ClientSite.TOKEN)
                         .timeout(Duration.ofSeconds(3))::connect)
                 .hasMessageContaining("use https://");
+    }
+
+    @Test
+    void shouldCheckIssuerAndNameOfAHostWithAnUnderscore() throws Exception {
+        final SSLSocketFactory trusting =
+                TlsSocket.trusting(site.directory.resolve("ca")).getSocketFactory();
+
+        shakeHands(trusting, "Shop_Keeper_1");
+        assertThatThrownBy(() -> shakeHands(trusting, "shop_keeper_2")).hasMessageContaining("DNS:shop_keeper_2");
+        assertThatThrownBy(() -> shakeHands(SSLContext.getDefault().getSocketFactory(), "shop_keeper_1"))
+                .isInstanceOf(SSLHandshakeException.class);
+    }
+
+    private static void shakeHands(final SSLSocketFactory tls, final String host) throws IOException {
+        final int port = URI.create(site.url).getPort();
+        try (Socket tcp = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            TlsSocket.over(tcp, tls, host, port);
+        }
     }
 
     @Test

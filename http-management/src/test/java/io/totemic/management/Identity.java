@@ -31,7 +31,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A new key with a certificate for 127.0.0.1. */
+/** A new key with a certificate for 127.0.0.1 and shop_keeper_1. */
 record Identity(KeyPair keys, X509Certificate certificate) {
 
     static Identity authority(final String name) throws Exception {
@@ -57,10 +57,10 @@ record Identity(KeyPair keys, X509Certificate certificate) {
                         subject,
                         keys.getPublic())
                 .addExtension(Extension.basicConstraints, true, new BasicConstraints(issuer == null))
-                .addExtension(
-                        Extension.subjectAlternativeName,
-                        false,
-                        new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
+                .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(new GeneralName[] {
+                    new GeneralName(GeneralName.iPAddress, "127.0.0.1"),
+                    new GeneralName(GeneralName.dNSName, "shop_keeper_1")
+                }))
                 .build(new JcaContentSignerBuilder("SHA256withECDSA")
                         .build((issuer == null ? keys : issuer.keys).getPrivate()));
         return new Identity(keys, new JcaX509CertificateConverter().getCertificate(signed));

@@ -16,14 +16,22 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The client's side of TLS, with the JDK alone, which is all that {@code totemic status} has. */
 @InternalApi
 public final class TlsSocket {
+
+    /** The type of such an alternative name. Source: RFC 5280, section 4.2.1.6. */
+    private static final int DNS_NAME = 2;
 
     private TlsSocket() {}
 
@@ -43,8 +51,38 @@ public final class TlsSocket {
         }
     }
 
+    /** Makes the handshake on a connection, and checks that the certificate is for this host. */
+    public static SSLSocket over(final Socket tcp, final SSLSocketFactory tls, final String host, final int port)
+            throws IOException {
+        final SSLSocket socket = (SSLSocket) tls.createSocket(tcp, host, port, true);
+        // The JDK finds no certificate right for a name with an underscore. It still checks the issuer.
+        final boolean isCheckedByJdk = !host.contains("_");
+        (isCheckedByJdk ? checkingNames(socket) : socket).startHandshake();
+        try {
+            if (!isCheckedByJdk) {
+                checkExactName((X509Certificate) socket.getSession().getPeerCertificates()[0], host);
+            }
+        } catch (final CertificateException wrong) {
+            throw new SSLException(wrong);
+        }
+        return socket;
+    }
+
+    private static void checkExactName(final X509Certificate certificate, final String host)
+            throws CertificateException {
+        final String wanted = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        final Collection<List<?>> names = certificate.getSubjectAlternativeNames();
+        if (names == null
+                || names.stream()
+                        .noneMatch(name ->
+                                name.get(0).equals(DNS_NAME) && wanted.equalsIgnoreCase((String) name.get(1)))) {
+            throw new CertificateException(
+                    "it lacks DNS:" + wanted + ", and no wildcard counts for a name with an underscore");
+        }
+    }
+
     /** Has this socket of TLS check that the certificate is for the name of the server. */
-    public static SSLSocket checkingNames(final Socket secure) {
+    private static SSLSocket checkingNames(final Socket secure) {
         final SSLSocket socket = (SSLSocket) secure;
         final SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");

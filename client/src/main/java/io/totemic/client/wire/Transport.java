@@ -38,6 +38,17 @@ public interface Transport {
     /** Sends a batch once. The response comes on another thread, or never. Returns what gives up waiting for it. */
     Runnable send(int server, List<Call> calls, Consumer<Response> onResponse);
 
+    /** The way to one node, for one session. */
+    interface Line {
+        /** See {@link Transport#send}. */
+        Runnable send(List<Call> calls, Consumer<Response> onResponse);
+    }
+
+    /** All batches on this line reach the same node, even if the name of the server stands for several. */
+    default Line lineTo(final int server) {
+        return (calls, onResponse) -> send(server, calls, onResponse);
+    }
+
     /** A monotonic clock. */
     long nowNs();
 
