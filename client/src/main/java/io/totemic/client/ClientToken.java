@@ -13,9 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** The first line of a token file. While the file cannot be read, the last good token stays. Safe from any thread. */
+/** The first token of a file. While the file cannot be read, the last good token stays. Safe from any thread. */
 final class ClientToken implements Supplier<String> {
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
+
+    /** What may follow the token in the file of a node, of which a client may have a copy. */
+    private static final Pattern LIMITS = Pattern.compile("\\s+(#|name=|read=|write=|states=).*");
+
     private static final int BYTES_MAX = 4_096;
 
     private final Path file;
@@ -29,11 +33,12 @@ final class ClientToken implements Supplier<String> {
 
     static String checked(final String text, final String source) {
         final String first = text.replace("\uFEFF", "")
-                .strip()
                 .lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> LIMITS.matcher(line).replaceFirst(""))
                 .findFirst()
-                .orElse("")
-                .strip();
+                .orElse("");
         if (!TOKEN.matcher(first).matches()) {
             throw new IllegalArgumentException(source + " must be 16 to 1024 letters, digits and . _ ~ + / = -");
         }

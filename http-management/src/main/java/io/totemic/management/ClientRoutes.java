@@ -10,6 +10,7 @@ import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
+import io.totemic.gateway.Rights;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
 import io.totemic.memory.ClientBudget;
@@ -90,7 +91,9 @@ final class ClientRoutes implements AutoCloseable {
     CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
         final String name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
-        final Optional<HttpResponse> refusal = denialOf(request).or(() -> refusalOf(request, name, account));
+        final Optional<Rights> rights = credentials.rightsOf(request);
+        final Optional<HttpResponse> refusal =
+                denialOf(request, rights.isPresent()).or(() -> refusalOf(request, name, account));
         if (refusal.isPresent()) {
             return RequestBodies.refuse(refusal.get()).handler(system).apply(request);
         }
@@ -101,7 +104,7 @@ final class ClientRoutes implements AutoCloseable {
                 : request.entity().toStrict(BODY_WITHIN.toMillis(), Limits.BODY_BYTES_MAX, system);
         return body.handleAsync(
                         (whole, failure) -> failure == null
-                                ? make(name, whole.getData().toArray(), isRaw)
+                                ? make(name, whole.getData().toArray(), isRaw, rights.orElseThrow())
                                 : CompletableFuture.completedFuture(JsonAnswers.error(
                                                 StatusCodes.REQUEST_TIMEOUT,
                                                 "the body must arrive within " + BODY_WITHIN.toSeconds() + " s")
@@ -111,14 +114,14 @@ final class ClientRoutes implements AutoCloseable {
                 .whenComplete((response, failure) -> account.close());
     }
 
-    private Optional<HttpResponse> denialOf(final HttpRequest request) {
+    private Optional<HttpResponse> denialOf(final HttpRequest request, final boolean hasToken) {
         if (gateway.isEmpty()) {
             return error(StatusCodes.FORBIDDEN, "this node admits no clients: start it with --client-token-file");
         }
         if (!Credentials.isPrivate(request)) {
             return error(StatusCodes.FORBIDDEN, "clients on other hosts must use HTTPS");
         }
-        return credentials.isOfClient(request)
+        return hasToken
                 ? Optional.empty()
                 : error(
                                 StatusCodes.UNAUTHORIZED,
@@ -151,7 +154,8 @@ final class ClientRoutes implements AutoCloseable {
         return Optional.of(JsonAnswers.error(status, sentence));
     }
 
-    private CompletionStage<HttpResponse> make(final String name, final byte[] body, final boolean isRaw) {
+    private CompletionStage<HttpResponse> make(
+            final String name, final byte[] body, final boolean isRaw, final Rights rights) {
         final boolean isBatch = name.equals(BATCH);
         final List<Call> calls;
         try {
@@ -160,7 +164,7 @@ final class ClientRoutes implements AutoCloseable {
             return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
         }
         return gateway.orElseThrow()
-                .call(calls)
+                .call(calls, rights)
                 .thenApplyAsync(answers -> respond(answers, isBatch, isRaw), system.executionContext());
     }
 
@@ -197,7 +201,10 @@ final class ClientRoutes implements AutoCloseable {
                 case UNKNOWN -> StatusCodes.GATEWAY_TIMEOUT;
                 case NOT_QUORATE, NOT_READY, FORGOTTEN -> StatusCodes.SERVICE_UNAVAILABLE;
                 case FULL -> StatusCodes.INSUFFICIENT_STORAGE;
-                case REFUSED -> StatusCodes.UNPROCESSABLE_CONTENT;
+                case REFUSED ->
+                    Refusal.NOT_ALLOWED.name().equals(notDone.code())
+                            ? StatusCodes.FORBIDDEN
+                            : StatusCodes.UNPROCESSABLE_CONTENT;
             };
         }
         if (answer instanceof Answer.SessionEnded) {

@@ -48,7 +48,7 @@ public final class ClientSite implements AutoCloseable {
                         .getPort();
     }
 
-    private Path secret(final String name, final String text) throws IOException {
+    Path secret(final String name, final String text) throws IOException {
         return Files.setPosixFilePermissions(
                 Files.writeString(directory.resolve(name), text), PosixFilePermissions.fromString("rw-------"));
     }

@@ -63,4 +63,11 @@ public final class OpenStates {
     public synchronized int size() {
         return byGroup.size();
     }
+
+    /** The groups that have a state which is not closed. */
+    public synchronized List<String> groups() {
+        return byGroup.keySet().stream()
+                .filter(group -> handlesOf(group).findAny().isPresent())
+                .toList();
+    }
 }

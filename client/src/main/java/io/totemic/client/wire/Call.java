@@ -23,6 +23,7 @@ import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** What a client asks of its node. {@code openapi.json} explains the fields; those that were left out are null. */
 @InternalApi
@@ -70,6 +71,12 @@ public sealed interface Call {
         return this instanceof Named named && named.state().name().isEmpty() ? 2 : 1;
     }
 
+    /** What the token must allow; empty if the call concerns only its session, and what that already has. */
+    Optional<Access> access();
+
+    /** Reading or writing the state or the lock of this name. */
+    record Access(boolean isWrite, String name) {}
+
     /** A call that names a replicated state. */
     sealed interface Named extends Call {
 
@@ -78,6 +85,14 @@ public sealed interface Call {
     /** A call that needs a session. */
     sealed interface InSession extends Call {
         String session();
+    }
+
+    /** A call that names neither a state nor a lock. */
+    sealed interface OfSession extends InSession {
+        @Override
+        default Optional<Access> access() {
+            return Optional.empty();
+        }
     }
 
     /** A call to a replicated state. A type that the Java client does not know has calls of its own. */
@@ -92,6 +107,11 @@ public sealed interface Call {
 
         /** Whether the outcome is unknown if the state does not answer. */
         boolean mayChange();
+
+        @Override
+        default Optional<Access> access() {
+            return Optional.of(new Access(mayChange(), state().name()));
+        }
 
         /** The session with which the call ends; null if it has none. */
         default String session() {
@@ -142,7 +162,7 @@ public sealed interface Call {
     }
 
     /** A call about something that a type keeps for the session. */
-    non-sealed interface ToType extends InSession {
+    non-sealed interface ToType extends OfSession {
         StateKind kind();
     }
 
@@ -160,6 +180,11 @@ public sealed interface Call {
     non-sealed interface ToWatch extends InSession, Named {
         long id();
 
+        @Override
+        default Optional<Access> access() {
+            return Optional.of(new Access(false, state().name()));
+        }
+
         default EncodedKey key() {
             return EncodedKey.exactly(Bytes.of(new byte[0]));
         }
@@ -174,11 +199,16 @@ public sealed interface Call {
         public OpenSession {
             Limits.require(version == null || version >= 1, "version must be 1 or more");
         }
+
+        @Override
+        public Optional<Access> access() {
+            return Optional.empty();
+        }
     }
 
-    record Heartbeat(String session, long waitMs) implements InSession {}
+    record Heartbeat(String session, long waitMs) implements OfSession {}
 
-    record CloseSession(String session) implements InSession {}
+    record CloseSession(String session) implements OfSession {}
 
     /** Names either the key of a lock or an election. Repeating it with the same id asks what became of it. */
     record Acquire(String session, long id, String key, String election, boolean shared, Long timeoutMs, Long waitMs)
@@ -198,11 +228,17 @@ public sealed interface Call {
         public int sinceVersion() {
             return "".equals(election) ? 2 : 1;
         }
+
+        /** A shared lock keeps others waiting too. */
+        @Override
+        public Optional<Access> access() {
+            return Optional.of(new Access(true, election == null ? key : election));
+        }
     }
 
-    record Release(String session, long id) implements InSession {}
+    record Release(String session, long id) implements OfSession {}
 
-    record Downgrade(String session, long id) implements InSession {}
+    record Downgrade(String session, long id) implements OfSession {}
 
     record Get(String map, boolean create, Long timeoutMs, EncodedKey key) implements ToMap {
         public Get {
@@ -293,7 +329,7 @@ public sealed interface Call {
         }
     }
 
-    record Unwatch(String session, long id) implements InSession {}
+    record Unwatch(String session, long id) implements OfSession {}
 
     record Publish(String topic, boolean create, Long timeoutMs, String session, String key, Bytes value)
             implements ToTopic {

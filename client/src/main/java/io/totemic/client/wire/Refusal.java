@@ -20,6 +20,7 @@ public enum Refusal {
     NODE_BUSY(Reason.NOT_READY),
     LOCK_LOST(Reason.NOT_READY),
     HEARTBEAT_REPLACED(Reason.NOT_READY),
+    NOT_ALLOWED(Reason.REFUSED),
     ID_IN_USE(Reason.REFUSED),
     NO_SUCH_ID(Reason.REFUSED),
     CLIENTS_NOT_EXPECTED(Reason.REFUSED),

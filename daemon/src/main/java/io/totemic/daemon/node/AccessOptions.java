@@ -38,7 +38,7 @@ final class AccessOptions {
     @Option(
             names = "--client-token-file",
             paramLabel = "FILE",
-            description = "Tokens, one on each line, for programs that use locks, elections and maps.")
+            description = "Tokens for clients, one on each line. A line can limit its token to some names.")
     private Path clientTokenFile;
 
     @Option(names = "--http-writable", description = "Allow changes with the token or a client certificate.")

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param tokenFile whoever sends its content as a bearer token may change something
  * @param isWritable whether anything can be changed; {@code pekko.management.http.route-providers-read-only = false}
  *     allows that too
- * @param clientTokenFile each of its lines is a token that admits clients to locks, elections and maps, and to nothing
- *     else
+ * @param clientTokenFile each of its lines is a token that admits clients to locks, elections, maps, queues and topics,
+ *     and to nothing else. A line may limit its token to some names
  */
 public record AccessSettings(
         Optional<HttpsSettings> https, Optional<Path> tokenFile, boolean isWritable, Optional<Path> clientTokenFile) {
@@ -53,7 +53,11 @@ public record AccessSettings(
         https.ifPresent(TlsEngines::contextOf);
         final Optional<String> ofOperators = tokenFile.map(TokenFile::read);
         clientTokenFile.ifPresent(file -> {
-            if (ofOperators.filter(TokenFile.readAll(file)::contains).isPresent()) {
+            final ClientTokens ofClients = ClientTokens.read(file);
+            if (!ofClients.mistakes().isEmpty()) {
+                throw new UnusableFileException(file, String.join("; ", ofClients.mistakes()));
+            }
+            if (ofOperators.filter(ofClients.rightsByToken()::containsKey).isPresent()) {
                 throw new UnusableFileException(
                         file,
                         "clients need a token of their own, because that of " + tokenFile.orElseThrow()

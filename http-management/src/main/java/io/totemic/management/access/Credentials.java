@@ -5,6 +5,7 @@
 package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.gateway.Rights;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import java.net.InetAddress;
@@ -15,13 +16,11 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -41,11 +40,11 @@ public final class Credentials {
     private static final String BEARER = "Bearer ";
     private static final long CLIENT_TOKENS_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private record ClientTokens(List<String> tokens, long readAtNs) {}
+    private record Reading(ClientTokens tokens, long atNs) {}
 
     private final AccessSettings settings;
     private final Map<Path, String> complaints = new ConcurrentHashMap<>();
-    private volatile ClientTokens clientTokens = new ClientTokens(List.of(), System.nanoTime() - CLIENT_TOKENS_NS);
+    private volatile Reading ofClients = new Reading(ClientTokens.NONE, System.nanoTime() - CLIENT_TOKENS_NS);
 
     /** Those in the files of {@code settings}. */
     public Credentials(final AccessSettings settings) {
@@ -76,31 +75,52 @@ public final class Credentials {
     }
 
     private boolean hasToken(final HttpRequest request) {
-        return hasOneOf(request, () -> settings.tokenFile().flatMap(file -> read(file, TokenFile::read)).stream()
-                .toList());
+        return bearerOf(request)
+                .flatMap(given -> settings.tokenFile()
+                        .flatMap(file -> read(file, TokenFile::read))
+                        .filter(token -> isSame(given, token)))
+                .isPresent();
     }
 
-    /** Whether the request has a token for clients. These come too often to read the file more than once a second. */
-    public boolean isOfClient(final HttpRequest request) {
-        if (System.nanoTime() - clientTokens.readAtNs >= CLIENT_TOKENS_NS) {
-            clientTokens = new ClientTokens(
-                    settings.clientTokenFile()
-                            .flatMap(file -> read(file, TokenFile::readAll))
-                            .orElse(List.of()),
-                    System.nanoTime());
-        }
-        return isPrivate(request) && hasOneOf(request, clientTokens::tokens);
+    /** The rights of the client that has sent the request; empty if it has no token for clients. */
+    public Optional<Rights> rightsOf(final HttpRequest request) {
+        return bearerOf(request)
+                .filter(given -> isPrivate(request))
+                .flatMap(given -> clientTokens().rightsByToken().entrySet().stream()
+                        .filter(each -> isSame(given, each.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findFirst());
     }
 
-    private static boolean hasOneOf(final HttpRequest request, final Supplier<List<String>> tokens) {
-        final String header =
-                request.getHeader("Authorization").map(HttpHeader::value).orElse("");
-        if (!header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
-            return false;
+    /** Requests of clients come too often to read the file more than once a second. */
+    private ClientTokens clientTokens() {
+        final Reading last = ofClients;
+        if (System.nanoTime() - last.atNs < CLIENT_TOKENS_NS) {
+            return last.tokens;
         }
-        final byte[] given = header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8);
-        return tokens.get().stream()
-                .anyMatch(token -> MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8)));
+        final ClientTokens now = settings.clientTokenFile()
+                .flatMap(file -> read(file, ClientTokens::read))
+                .orElse(ClientTokens.NONE);
+        ofClients = new Reading(now, System.nanoTime());
+        // A mistake in the line of one team must not cut off the others.
+        if (!now.mistakes().isEmpty() && !now.mistakes().equals(last.tokens.mistakes())) {
+            LOG.warn(
+                    "Some lines of {} admit no client: {}",
+                    settings.clientTokenFile().orElseThrow(),
+                    String.join("; ", now.mistakes()));
+        }
+        return now;
+    }
+
+    private static Optional<byte[]> bearerOf(final HttpRequest request) {
+        return request.getHeader("Authorization")
+                .map(HttpHeader::value)
+                .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+                .map(header -> header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isSame(final byte[] given, final String token) {
+        return MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8));
     }
 
     private Optional<String> subjectOf(final SslSessionInfo tls) {

@@ -11,38 +11,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reads a bearer token. Source: RFC 6750, section 2.1. */
 final class TokenFile {
 
-    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
+    static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
+    static final String RULE = "a token must be 16 to 1024 letters, digits and . _ ~ + / = -";
 
     private TokenFile() {}
 
     /** The token, without white space around it; throws {@link UnusableFileException}. */
     static String read(final Path file) {
-        return checked(file, textOf(file));
-    }
-
-    /** The tokens of a file that has one on each line. */
-    static List<String> readAll(final Path file) {
-        return Arrays.stream(textOf(file).split("\\s*\\R\\s*"))
-                .map(line -> checked(file, line))
-                .toList();
+        return checked(file, textOf(file).strip());
     }
 
     private static String checked(final Path file, final String token) {
         if (!TOKEN.matcher(token).matches()) {
-            throw new UnusableFileException(file, "a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
+            throw new UnusableFileException(file, RULE);
         }
         return token;
     }
 
-    private static String textOf(final Path file) {
+    /** The content of a file with secrets; throws {@link UnusableFileException}. */
+    static String textOf(final Path file) {
         try {
             // The group may read it, because that is how Kubernetes gives secrets to users other than root.
             final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
@@ -51,9 +44,7 @@ final class TokenFile {
                         file,
                         "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
             }
-            return new String(SmallFile.read(file), StandardCharsets.UTF_8)
-                    .replace("\uFEFF", "")
-                    .strip();
+            return new String(SmallFile.read(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
         } catch (final IOException unreadable) {
             throw new UnusableFileException(file, unreadable);
         }

@@ -38,6 +38,7 @@ final class ClientSession {
     private record Heartbeat(Question question, long arrivedNs, long untilNs) {}
 
     final String id;
+    final SessionOwner owner;
 
     /** This session as the types know it. Its news lead to {@link #review}. */
     final ClientRequests.Session ofTypes;
@@ -56,8 +57,14 @@ final class ClientSession {
     private long notedBytes;
     private long activeAtNs;
 
-    ClientSession(final String id, final ClientRequests.Session ofTypes, final Watches allWatches, final long nowNs) {
+    ClientSession(
+            final String id,
+            final Rights rights,
+            final ClientRequests.Session ofTypes,
+            final Watches allWatches,
+            final long nowNs) {
         this.id = id;
+        owner = new SessionOwner(rights);
         this.ofTypes = ofTypes;
         this.allWatches = allWatches;
         quietTimes = new QuietTimes(allWatches, nowNs);

@@ -51,8 +51,13 @@ public final class Gateway implements AutoCloseable {
 
     /** Makes the calls in their order. Completes when all have their answers, on a thread that must not be held up. */
     public CompletionStage<List<Answer>> call(final List<Call> calls) {
+        return call(calls, Rights.ALL);
+    }
+
+    /** The same for a client with these rights. */
+    public CompletionStage<List<Answer>> call(final List<Call> calls, final Rights rights) {
         final List<Question> questions = calls.stream()
-                .map(call -> new Question(call, new CompletableFuture<>()))
+                .map(call -> new Question(call, rights, new CompletableFuture<>()))
                 .toList();
         final List<CompletableFuture<Answer>> answers =
                 questions.stream().map(Question::answer).toList();

@@ -250,7 +250,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private void refuseIfHopeless(final Question question) {
         final Call call = question.call();
         final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof Call.Acquire;
-        if (sessionOf(call) != null && !sessions.containsKey(sessionOf(call))) {
+        final Optional<Call.Access> forbidden =
+                call.access().filter(wanted -> !question.rights().allow(wanted));
+        if (forbidden.isPresent()) {
+            question.refuse(Refusal.NOT_ALLOWED, question.rights().refusalOf(forbidden.get()));
+        } else if (sessionOf(call) != null && !isAdmittedBySession(question)) {
             question.answer(new Answer.SessionEnded());
         } else if (call instanceof Call.ToState write
                 && write.mayChange()
@@ -268,6 +272,12 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     Refusal.CLIENTS_NOT_EXPECTED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
         }
+    }
+
+    /** The session of another name looks like one that has ended. */
+    private boolean isAdmittedBySession(final Question question) {
+        final ClientSession session = sessions.get(sessionOf(question.call()));
+        return session != null && session.owner.admits(question.call(), question.rights());
     }
 
     private void make(final Question question, final long arrivedNs) {
@@ -305,7 +315,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         final String id = random.toString();
         final var ofTypes = new ClientRequests.Session(
                 random.getMostSignificantBits(), () -> self.tell(new GatewaySignal.SessionChanged(id)));
-        sessions.put(id, new ClientSession(id, ofTypes, watches, clock.nowNs()));
+        sessions.put(id, new ClientSession(id, question.rights(), ofTypes, watches, clock.nowNs()));
         question.answer(new Answer.SessionOpened(
                 id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis(), version));
     }

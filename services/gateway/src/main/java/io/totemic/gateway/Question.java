@@ -10,8 +10,8 @@ import io.totemic.client.wire.Refusal;
 import io.totemic.map.Reason;
 import java.util.concurrent.CompletableFuture;
 
-/** A call, and where its answer goes. The first answer counts. Safe from any thread. */
-record Question(Call call, CompletableFuture<Answer> answer) {
+/** A call, the rights of its sender, and where its answer goes. The first answer counts. Safe from any thread. */
+record Question(Call call, Rights rights, CompletableFuture<Answer> answer) {
     void answer(final Answer given) {
         answer.complete(given);
     }
@@ -26,5 +26,12 @@ record Question(Call call, CompletableFuture<Answer> answer) {
 
     boolean isAnswered() {
         return answer.isDone();
+    }
+
+    /** Whether the call asks for its state to be created, and may do so. */
+    boolean mayCreate() {
+        return call instanceof Call.ToState toState
+                && toState.create()
+                && rights.mayWrite(toState.state().name());
     }
 }

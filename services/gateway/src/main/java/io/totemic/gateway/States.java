@@ -21,11 +21,13 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the states that clients name, and has them opened if need be. Part of the actor. */
 final class States {
@@ -33,6 +35,8 @@ final class States {
     static final int OPEN_MAX = 200;
 
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(10);
 
     private record OwnTable(TableCalls table, long usedAtNs) {}
 
@@ -43,6 +47,9 @@ final class States {
 
     /** The tables that a node has opened for its clients because it is no keeper. */
     private final Map<String, OwnTable> ownTables = new TreeMap<>();
+
+    /** The states that tokens with a quota have asked for. They count before they are open, or a batch could pass it. */
+    private final Map<StateName, Long> requestedAtNs = new HashMap<>();
 
     States(
             final TotemicNode node,
@@ -79,13 +86,14 @@ final class States {
     /** Returns whether the question need not wait: its state takes calls, or it has been refused. */
     boolean prepare(final Question question, final long nowNs) {
         if (question.call() instanceof Call.ToState call && find(call.state()).isEmpty()) {
-            if (call.create() && keeping.isPresent() && hasRoomFor(question)) {
+            if (question.mayCreate() && keeping.isPresent() && hasRoomFor(question, call.state(), nowNs)) {
                 keep(call.state().group(), question);
             }
             return question.isAnswered();
         }
         if (question.call() instanceof Call.Acquire call && table(tableOf(call)).isEmpty()) {
-            if (call.election() == null || hasRoomFor(question)) {
+            if (call.election() == null
+                    || hasRoomFor(question, new StateName(Candidate.ELECTIONS, call.election()), nowNs)) {
                 openTable(tableOf(call), question, nowNs);
             }
             return question.isAnswered();
@@ -94,15 +102,44 @@ final class States {
                 || obstacleOf(call.state()).isEmpty();
     }
 
-    private boolean hasRoomFor(final Question question) {
+    private boolean hasRoomFor(final Question question, final StateName wanted, final long nowNs) {
         if (open.size() >= OPEN_MAX) {
             question.refuse(
                     Refusal.TOO_MANY_STATES,
                     OPEN_MAX
                             + " states are open on this node, and clients may add no more:"
                             + " destroy maps, queues or topics that are not needed");
+        } else if (question.rights().statesMax() != Rights.ANY_STATES) {
+            checkQuota(question, wanted, nowNs);
         }
         return !question.isAnswered();
+    }
+
+    private void checkQuota(final Question question, final StateName wanted, final long nowNs) {
+        final Rights rights = question.rights();
+        requestedAtNs.entrySet().removeIf(each -> nowNs - each.getValue() > OPENED_WITHIN_NS || isOpen(each.getKey()));
+        final long others = Stream.concat(openNames(), requestedAtNs.keySet().stream())
+                .filter(state -> !state.equals(wanted) && rights.mayWrite(state.name()))
+                .count();
+        if (others < rights.statesMax()) {
+            requestedAtNs.put(wanted, nowNs);
+        } else {
+            question.refuse(
+                    Refusal.TOO_MANY_STATES,
+                    "the token " + rights.name() + " may have " + rights.statesMax() + " maps, queues, topics and"
+                            + " elections: destroy one, or raise states= in the node's --client-token-file");
+        }
+    }
+
+    private boolean isOpen(final StateName state) {
+        return find(state).isPresent();
+    }
+
+    private Stream<StateName> openNames() {
+        return open.groups().stream()
+                .flatMap(group -> Stream.concat(types.keySet().stream(), Stream.of(Candidate.ELECTIONS))
+                        .filter(kind -> group.startsWith(kind.prefix()))
+                        .map(kind -> new StateName(kind, kind.nameOf(group))));
     }
 
     private void keep(final String group, final Question question) {
@@ -131,7 +168,7 @@ final class States {
                     Refusal.STATE_NOT_OPEN,
                     call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
                             + call.state().kind().noun() + " in its application");
-        } else if (call.create() || delay.isPresent()) {
+        } else if (question.mayCreate() || delay.isPresent()) {
             question.refuse(
                     Refusal.STATE_NOT_SERVING,
                     call.state() + " is being opened"
@@ -142,6 +179,7 @@ final class States {
     }
 
     void closeUnused(final Predicate<TableCalls> isInUse, final long nowNs) {
+        requestedAtNs.keySet().removeIf(this::isOpen);
         ownTables.replaceAll((name, own) -> isInUse.test(own.table) ? new OwnTable(own.table, nowNs) : own);
         ownTables.values().stream()
                 .filter(own -> nowNs - own.usedAtNs > UNUSED_NS)

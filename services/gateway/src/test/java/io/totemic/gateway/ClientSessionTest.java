@@ -24,17 +24,18 @@ final class ClientSessionTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientSession session =
-            new ClientSession("s", ClientRequests.Session.NONE, new Watches(null, state -> {}), 0);
+            new ClientSession("s", Rights.ALL, ClientRequests.Session.NONE, new Watches(null, state -> {}), 0);
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
         final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
-        final Question question = new Question(call, new CompletableFuture<>());
+        final Question question = new Question(call, Rights.ALL, new CompletableFuture<>());
         session.onHeartbeat(question, call, 0);
         return question.answer();
     }
 
     private CompletableFuture<Answer> takeJobs() {
-        final Question question = new Question(new Call.TakeJobs("s", 1, 0, null), new CompletableFuture<>());
+        final Question question =
+                new Question(new Call.TakeJobs("s", 1, 0, null), Rights.ALL, new CompletableFuture<>());
         session.onWaiting(question, new ClientRequests.Waiting(null, () -> false, Answer.Done::new), 0);
         return question.answer();
     }

@@ -46,7 +46,8 @@ final class ClientCallsTarget implements FuzzTarget {
                 [{"call":"write","map":"m","session":"s","changes":[
                   {"key":"a","value":{"json":{"b":[1,2.5]}},"ifVersion":"00000000000000010000000000000002"},
                   {"key":{"int":1},"value":{"base64":"AaA="},"ttlSeconds":3,"ephemeral":true}]},
-                 {"call":"scan","map":"m","prefix":{"base64":"Ag==","exact":true},"after":7},
+                 {"call":"scan","map":"m","prefix":{"base64":"Ag==","exact":true},"after":7,
+                  "since":"00000000000000010000000000000002"},
                  {"call":"acquire","session":"s","id":1,"key":"k","timeoutMs":0}]
                 """.getBytes(StandardCharsets.UTF_8), """
                 [{"call":"publish","topic":"t","create":true,"key":"k","value":7},

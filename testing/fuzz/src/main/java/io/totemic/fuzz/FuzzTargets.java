@@ -11,6 +11,7 @@ import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;
 import io.totemic.lock.engine.TableTargets;
+import io.totemic.management.access.ClientTokensTarget;
 import io.totemic.map.engine.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
 import io.totemic.protocol.crypto.CipherSuite;
@@ -62,6 +63,7 @@ public final class FuzzTargets {
         targets.put("replica", ReplicaTarget::new);
         targets.put("budget", AnnouncementTarget::new);
         targets.put("client-calls", ClientCallsTarget::new);
+        targets.put("client-tokens", ClientTokensTarget::new);
         targets.put("http-reply", HttpReplyTarget::new);
         targets.put("map-command", MapTargets::commands);
         targets.put("map-result", MapTargets::results);

@@ -1,0 +1,42 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management.access;
+
+import io.totemic.fuzz.AllocationBound;
+import io.totemic.fuzz.Expect;
+import io.totemic.fuzz.FuzzTarget;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The file with the tokens for clients. A token has all rights only if a line has nothing else. */
+public final class ClientTokensTarget implements FuzzTarget {
+    @Override
+    public boolean decode(final byte[] input) {
+        final String text = new String(input, StandardCharsets.UTF_8);
+        final ClientTokens tokens = ClientTokens.parse(text);
+        tokens.rightsByToken()
+                .forEach((token, rights) -> Expect.that(
+                        !rights.name().isEmpty()
+                                || text.lines()
+                                        .anyMatch(line ->
+                                                line.split("#", -1)[0].strip().equals(token)),
+                        "a token without a name stands alone on a line"));
+        return tokens.mistakes().isEmpty();
+    }
+
+    @Override
+    public List<byte[]> seeds() {
+        return List.of("""
+                # the teams
+                a-token-without-limits
+                a-token-for-billing name=billing write=billing/ read=* states=20 # a comment
+                """.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public AllocationBound bound() {
+        return new AllocationBound(64 * 1024, 4_000);
+    }
+}
