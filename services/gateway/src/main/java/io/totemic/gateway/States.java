@@ -48,7 +48,7 @@ final class States {
     /** The tables that a node has opened for its clients because it is no keeper. */
     private final Map<String, OwnTable> ownTables = new TreeMap<>();
 
-    /** The states that tokens with a quota have asked for. They count before they are open, or a batch could pass it. */
+    /** What tokens with a quota have asked for. It counts before it is open, or one batch could pass the quota. */
     private final Map<StateName, Long> requestedAtNs = new HashMap<>();
 
     States(
