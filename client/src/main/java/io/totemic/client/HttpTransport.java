@@ -96,7 +96,7 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private void forgetAllBut(final List<InetAddress> kept) {
-            for (final InetAddress address : idle.keySet()) {
+            for (final InetAddress address : List.copyOf(idle.keySet())) {
                 if (!kept.contains(address)) {
                     Optional.ofNullable(idle.remove(address)).ifPresent(HttpTransport::closeAll);
                 }

@@ -95,9 +95,9 @@ final class ChangesSinceTest {
         assertThat(copy).isEqualTo(entriesOf(map, prefix));
         assertThat(keys).isSorted().doesNotHaveDuplicates();
         if (!difference.isWhole()) {
-            assertThat(keys).filteredOn(map.entries()::containsKey).noneMatch(key -> map.entries()
-                    .get(key)
-                    .equals(before.entries().get(key)));
+            assertThat(keys)
+                    .noneMatch(key -> map.entries().containsKey(key)
+                            && map.entries().get(key).equals(before.entries().get(key)));
         }
         return difference.isWhole();
     }
