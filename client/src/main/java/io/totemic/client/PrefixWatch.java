@@ -97,6 +97,8 @@ abstract class PrefixWatch<K, V> extends RemoteWatch<Listing> {
                 new Changes<>(listing.difference(), listing.entries, listing.place(), prefix, codec);
         // A node that is too old to resume answers with all entries, even if the map is where it was.
         if (!wasTold || !(changes.isEmpty() || changes.place().equals(since))) {
+            // A listener that throws may have cleared its copy.
+            since = changes.isWhole() ? Place.NONE : since;
             accept(changes);
         }
         wasTold = true;

@@ -5,6 +5,8 @@
 package io.totemic.client;
 
 import io.totemic.client.wire.Transport;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import java.time.Duration;
@@ -29,6 +31,9 @@ abstract class RemoteWatch<T> implements Subscription, ClientWatches.Follower {
     private boolean hasNews;
     private boolean isReading;
     private volatile boolean isClosed;
+
+    /** Used only by the one read that is under way. */
+    private boolean hasWarned;
 
     RemoteWatch(final ClientMap<?, ?> store) {
         this.store = store;
@@ -73,14 +78,26 @@ abstract class RemoteWatch<T> implements Subscription, ClientWatches.Follower {
 
     private void onRead(final T read, final Throwable failure) {
         if (failure == null) {
+            hasWarned = false;
             guarded(() -> tell(read));
         } else if (isOpen()) {
+            warnIfRefused(failure);
             transport.schedule(RETRY_AFTER.toNanos(), this::onChanged);
         }
         synchronized (this) {
             isReading = false;
         }
         readNews();
+    }
+
+    /** The watch goes on trying, because the map may be created, or the token may get the right. */
+    private void warnIfRefused(final Throwable failure) {
+        if (!hasWarned
+                && failure.getCause() instanceof NotDoneException notDone
+                && notDone.reason() == Reason.REFUSED) {
+            hasWarned = true;
+            Loop.LOG.warn("A listener of {} is told nothing for now: {}", store.calls.state, notDone.explanation());
+        }
     }
 
     /** Runs code of the application, unless this watch is closed. */

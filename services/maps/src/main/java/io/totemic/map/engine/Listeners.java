@@ -227,6 +227,8 @@ final class Listeners<K, V> {
                     prefix,
                     now.codec());
             if (isOpen() && (mustCall || !changes.isEmpty())) {
+                // A listener that throws may have cleared its copy.
+                since = changes.isWhole() ? Place.NONE : since;
                 listener.accept(changes);
             }
             since = now.place();

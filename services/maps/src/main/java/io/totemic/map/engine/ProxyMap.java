@@ -15,6 +15,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -22,6 +23,9 @@ import java.util.concurrent.CompletionStage;
  * the map. The caller bounds its calls, and ends one early by cancelling its {@code interest}. Safe from any thread.
  */
 final class ProxyMap {
+
+    /** After more changes at once, it is cheaper to wake all watchers. */
+    private static final int NAMED_KEYS_MAX = 2_000;
 
     private final MapCalls<?, ?> calls;
 
@@ -97,10 +101,16 @@ final class ProxyMap {
         return isNews;
     }
 
-    /** The keys that have changed since the last call; empty if any may have. */
+    /**
+     * The keys that have changed since the last call; empty if any may have. They include a key that has come and gone
+     * meanwhile, because a client may have read the map in between.
+     */
     synchronized Optional<SortedSet<Bytes>> takeChanges() {
-        final Optional<SortedSet<Bytes>> keys =
-                taken == null ? Optional.empty() : shown.state().changedSince(taken.state());
+        final Optional<SortedSet<Bytes>> keys = Optional.ofNullable(taken)
+                .flatMap(before -> shown.state().keysChangedAfter(before.place(), Bytes.of(new byte[0])))
+                .<SortedSet<Bytes>>map(changed ->
+                        new TreeSet<>(changed.limit(NAMED_KEYS_MAX + 1).toList()))
+                .filter(changed -> changed.size() <= NAMED_KEYS_MAX);
         taken = shown;
         isAnnounced = false;
         return keys;

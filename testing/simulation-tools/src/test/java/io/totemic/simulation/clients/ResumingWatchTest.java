@@ -6,10 +6,16 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.gateway.Gateway;
 import io.totemic.map.Changes;
+import io.totemic.map.EncodedKey;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
+import io.totemic.map.data.Bytes;
+import io.totemic.payload.PlainPayloads;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.keeper.KeptCluster;
@@ -19,6 +25,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -161,5 +170,59 @@ final class ResumingWatchTest {
         assertThat(told.get(0).written()).hasSize(ENTRIES - 1);
         assertThat(told.get(1).isWhole()).isTrue();
         assertThat(told.get(told.size() - 1).written()).containsOnlyKeys("web/only");
+    }
+
+    /** A scan may have shown the key in between, so the watch has not been quiet. */
+    @SimulatedTest(nodes = 4, seeds = 2)
+    void shouldNameAKeyThatCameAndWentWithinOneStepOfASmallMap(final SimulatedCluster given) {
+        cluster = given.keepOn(1, 2, 3).start().awaitOneRing();
+        ofNode = ReplicatedMap.open(cluster.totemic(4), "it", KeptCluster.DURABLE);
+        final Gateway gateway = new Gateway(cluster.runFor(A_WHILE).totemic(1), Optional.empty());
+        final Function<Call, Answer> call =
+                one -> cluster.await(gateway.call(List.of(one)), A_WHILE).get(0);
+        final String session = ((Answer.SessionOpened) call.apply(new Call.OpenSession(null))).session();
+        final EncodedKey prefix = EncodedKey.exactly(Bytes.of(PlainPayloads.ofPrimitive("web/")));
+        call.apply(new Call.Watch(session, 1, "it", prefix, true));
+        write(1, number -> Write.put("first", ""));
+        cluster.runFor(SOON);
+        call.apply(new Call.Heartbeat(session, 0));
+        write(1, number -> Write.put("second", ""));
+        cluster.runFor(SOON);
+        assertThat(((Answer.Status) call.apply(new Call.Heartbeat(session, 0))).changes())
+                .isEmpty();
+
+        write(300, number -> switch (number) {
+            case 0 -> Write.put("web/brief", "here");
+            case 1 -> Write.remove("web/brief");
+            default -> Write.put("other/" + number, "");
+        });
+        cluster.runFor(SOON);
+
+        assertThat(((Answer.Status) call.apply(new Call.Heartbeat(session, 0))).changes())
+                .hasSize(1);
+    }
+
+    @SimulatedTest(nodes = 4, seeds = 1)
+    void shouldGiveAllEntriesAgainToAListenerThatHasFailedOnThem(final SimulatedCluster given) {
+        start(given);
+        final Place now = cluster.await(ofNode.put("other", ""), A_WHILE);
+        // The map passes this place before the second call.
+        final Place ahead = new Place(now.life(), now.index() + 20);
+        for (final SharedMap<String, String> map : List.of(ofNode, mapOf(cluster.client(1)))) {
+            final AtomicBoolean hasFailed = new AtomicBoolean();
+            map.watchChanges("web/", ahead, changes -> {
+                if (!hasFailed.getAndSet(true)) {
+                    throw new IllegalStateException("after the copy was cleared");
+                }
+                told.add(changes);
+            });
+        }
+        cluster.runFor(SOON);
+        IntStream.range(0, 30).forEach(any -> cluster.await(ofNode.put("other", ""), A_WHILE));
+
+        cluster.await(ofNode.put("web/0", "moved"), A_WHILE);
+        cluster.runFor(SOON);
+
+        assertThat(told).hasSizeGreaterThan(1).filteredOn(Changes::isWhole).hasSize(2);
     }
 }
