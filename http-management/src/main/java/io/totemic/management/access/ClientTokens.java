@@ -28,6 +28,7 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+    private static final Pattern LIMIT = Pattern.compile("(name|read|write|states)=");
     private static final String ALL_NAMES = "*";
 
     /** Throws {@link UnusableFileException} if the file cannot be read. */
@@ -40,6 +41,7 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
         final Set<String> inDoubt = new HashSet<>();
         final List<String> mistakes = new ArrayList<>();
         final List<String> lines = text.lines().toList();
+        String lastToken = "";
         for (int i = 0; i < lines.size(); i++) {
             final List<String> words = Arrays.stream(lines.get(i).strip().split("\\s+"))
                     .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
@@ -47,6 +49,13 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
             if (words.isEmpty()) {
                 continue;
             }
+            if (LIMIT.matcher(words.get(0)).lookingAt()) {
+                // Such a word may also have the form of a token, and anybody could guess that one.
+                inDoubt.add(lastToken);
+                mistakes.add("line " + (i + 1) + ": limits must stand on the same line as their token");
+                continue;
+            }
+            lastToken = words.get(0);
             try {
                 require(TokenFile.TOKEN.matcher(words.get(0)).matches(), TokenFile.RULE);
                 final Rights rights = words.size() == 1 ? Rights.ALL : rightsOf(words.subList(1, words.size()));

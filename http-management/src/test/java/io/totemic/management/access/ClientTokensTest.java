@@ -69,6 +69,15 @@ final class ClientTokensTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {" name=billing write=billing/\n    read=shared/config/", "\nname=billing write=billing/"})
+    void shouldAdmitNobodyByALineThatWasWrapped(final String rest) {
+        final ClientTokens tokens = ClientTokens.parse(TOKEN + rest + "\n" + PLAIN);
+
+        assertThat(tokens.rightsByToken()).containsOnlyKeys(PLAIN);
+        assertThat(tokens.mistakes()).containsExactly("line 2: limits must stand on the same line as their token");
+    }
+
     @Test
     void shouldComplainOfAFileWithoutAToken() {
         assertThat(ClientTokens.parse("# nobody\n").mistakes()).containsExactly("it has no token");

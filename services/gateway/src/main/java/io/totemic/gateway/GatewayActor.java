@@ -277,7 +277,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     /** The session of another name looks like one that has ended. */
     private boolean isAdmittedBySession(final Question question) {
         final ClientSession session = sessions.get(sessionOf(question.call()));
-        return session != null && session.owner.admits(question.call(), question.rights());
+        return session != null && session.owner.admits(question.call(), question.rights(), clock.nowNs());
     }
 
     private void make(final Question question, final long arrivedNs) {

@@ -89,12 +89,15 @@ final class RightsTest {
         assertThat(status.locks().get(0).leaseMs()).isPositive();
 
         final Rights withoutUsed = new Rights("shop", List.of(new Call.Access(false, "shop/")), 2);
+        for (final Rights overtaken : List.of(withoutUsed, SHOP, withoutUsed)) {
+            assertThat(call(overtaken, new Call.Heartbeat(session, 0))).hasOnlyElementsOfType(Answer.Status.class);
+            cluster.runFor(Duration.ofSeconds(3));
+        }
         assertThat(call(withoutUsed, new Call.Heartbeat(session, 0))).containsExactly(new Answer.SessionEnded());
         assertThat(call(SHOP, new Call.Heartbeat(session, 0))).containsExactly(new Answer.SessionEnded());
 
         final Call next = new Call.Acquire(session(), 1, "shop/a", null, false, null, 5_000L);
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.WAITING);
-        cluster.runFor(Duration.ofSeconds(6));
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.GRANTED);
     }
 }
