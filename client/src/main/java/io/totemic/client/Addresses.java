@@ -5,11 +5,14 @@
 package io.totemic.client;
 
 import io.totemic.async.Deadline;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -39,6 +42,15 @@ final class Addresses {
         this.host = host;
         this.resolver = resolver;
         this.threads = threads;
+    }
+
+    /** The resolver of the JDK. Its order would send all clients to one node, so only that of IPv4 and IPv6 is kept. */
+    static InetAddress[] shuffled(final String host) throws UnknownHostException {
+        final InetAddress[] all = InetAddress.getAllByName(host);
+        final boolean prefersIpv6 = all[0] instanceof Inet6Address;
+        Collections.shuffle(Arrays.asList(all));
+        Arrays.sort(all, Comparator.comparing(address -> (address instanceof Inet6Address) != prefersIpv6));
+        return all;
     }
 
     /** Begins a lookup, unless one is under way. */
@@ -81,7 +93,7 @@ final class Addresses {
         }
     }
 
-    private synchronized List<InetAddress> known() {
+    synchronized List<InetAddress> known() {
         return known;
     }
 

@@ -154,7 +154,7 @@ final class Attachment {
         lacksQuorum |= answerOf(response) instanceof Answer.NotDone notDone && notDone.reason() == Reason.NOT_QUORATE;
         denials = is(response, Failure.DENIED) || is(response, Failure.MALFORMED) ? denials + 1 : 0;
         skipServer(explain(response));
-        if (denials >= servers.size()) {
+        if (denials >= servers.size() * loop.transport.nodesOfAServerMax()) {
             firstSession.completeExceptionally(new IllegalStateException(obstacles()));
         }
         if (++failedOpenings == servers.size() && !isClosed && !firstSession.isCompletedExceptionally()) {

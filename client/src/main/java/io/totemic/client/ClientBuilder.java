@@ -6,7 +6,6 @@ package io.totemic.client;
 
 import io.totemic.client.wire.TlsSocket;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -114,7 +113,7 @@ public final class ClientBuilder {
         final List<ServerUrl> shuffled = new ArrayList<>(servers);
         Collections.shuffle(shuffled);
         return new TotemicClient(
-                new HttpTransport(shuffled, token, Optional.ofNullable(tls), InetAddress::getAllByName),
+                new HttpTransport(shuffled, token, Optional.ofNullable(tls), Addresses::shuffled),
                 timeout,
                 createsMaps);
     }

@@ -211,6 +211,13 @@ final class HttpTransport extends RealTimeTransport {
         return new PinnedLine(servers.get(server));
     }
 
+    @Override
+    public int nodesOfAServerMax() {
+        return servers.stream()
+                .mapToInt(server -> server.addresses.known().size())
+                .reduce(1, Math::max);
+    }
+
     private Response exchange(final PinnedLine line, final List<Call> calls, final Sending sending) {
         final byte[] json = WireJson.encodeCalls(calls);
         if (json.length > Limits.BODY_BYTES_MAX) {

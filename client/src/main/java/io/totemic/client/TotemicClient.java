@@ -166,11 +166,19 @@ public final class TotemicClient implements Coordinator {
      * @param wait how long to wait for other holders; null to wait as long as necessary
      */
     public CompletionStage<Optional<HeldLock>> acquire(final String key, final Mode mode, final Duration wait) {
-        return request(
-                key, mode, wait, result -> result instanceof HeldLock held ? Optional.of(held) : Optional.empty());
+        return request(key, mode, wait, result -> {
+            if (wait == null && result instanceof Acquisition.NotGranted refused) {
+                throw neverGranted(key, refused.explanation());
+            }
+            return result instanceof HeldLock held ? Optional.of(held) : Optional.empty();
+        });
     }
 
-    /** Like {@link #acquire}, but says why a lock was not granted. */
+    private static IllegalStateException neverGranted(final String key, final String why) {
+        return new IllegalStateException("lock " + key + " cannot be granted: " + why);
+    }
+
+    /** Like {@link #acquire}, but says why a lock was not granted, also if it had no limit for its wait. */
     public CompletionStage<Acquisition> attempt(final String key, final Mode mode, final Duration wait) {
         return request(key, mode, wait, result -> result);
     }
@@ -192,19 +200,28 @@ public final class TotemicClient implements Coordinator {
             reply.onAbandoned(lock::release);
             final var unused = lock.outcome.thenAcceptAsync(
                     outcome -> {
-                        if (outcome instanceof ThreadLocks.Refused refused && (refused.isFinal() || wait == null)) {
-                            reply.fail(new IllegalStateException(
-                                    "lock " + key + " cannot be granted: " + refused.explanation()));
-                        } else if (!reply.deliver(result.apply(
-                                outcome instanceof ThreadLocks.Refused refused
-                                        ? new Acquisition.NotGranted(lock.refusal, refused.explanation())
-                                        : held))) {
-                            lock.release();
+                        try {
+                            if (!reply.deliver(result.apply(acquisitionOf(outcome, lock, held)))) {
+                                lock.release();
+                            }
+                        } catch (final IllegalStateException never) {
+                            reply.fail(never);
                         }
                     },
                     callbacks);
         });
         return reply;
+    }
+
+    private static Acquisition acquisitionOf(
+            final ThreadLocks.Outcome outcome, final LeasedLock lock, final HeldLock held) {
+        if (!(outcome instanceof ThreadLocks.Refused refused)) {
+            return held;
+        }
+        if (refused.isFinal()) {
+            throw neverGranted(lock.key(), refused.explanation());
+        }
+        return new Acquisition.NotGranted(lock.refusal, refused.explanation());
     }
 
     @Override

@@ -5,6 +5,7 @@
 package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
@@ -81,6 +82,18 @@ final class ClientLocksTest {
 
         assertThat(attempt).isCompletedWithValue(new Acquisition.NotGranted(reason, "in these words"));
         assertThat(acquired).isCompletedWithValue(Optional.empty());
+    }
+
+    @Test
+    void shouldFailOnlyAcquireIfAnUnlimitedWaitFindsNoRoom() {
+        node.answers = call -> call instanceof Call.Acquire ? Refusal.TOO_MANY_LOCKS.because("no") : new Answer.Done();
+
+        final var attempt = client.attempt("a", Mode.EXCLUSIVE, null);
+        final var acquired = client.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
+        node.runFor(Duration.ofSeconds(1));
+
+        assertThat(attempt).isCompletedWithValue(new Acquisition.NotGranted(LockTable.Reason.FULL, "no"));
+        assertThatThrownBy(() -> acquired.getNow(null)).hasCauseInstanceOf(IllegalStateException.class);
     }
 
     @ParameterizedTest

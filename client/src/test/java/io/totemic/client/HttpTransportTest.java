@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.client.wire.Answer;
@@ -129,6 +130,21 @@ final class HttpTransportTest {
         };
 
         assertThat(List.of(call(first), call(line()))).containsExactly("node 1", "node 2");
+    }
+
+    @Test
+    void shouldNotGiveUpBeforeEachAddressHasDeniedTheClient() {
+        servers.get(0).createContext("/client/", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(401, 1);
+            exchange.getResponseBody().write(' ');
+            exchange.close();
+        });
+        line();
+
+        try (TotemicClient client = TotemicClient.over(transport)) {
+            assertThatNoException().isThrownBy(client::awaitSession);
+        }
     }
 
     @Test

@@ -49,6 +49,11 @@ public interface Transport {
         return (calls, onResponse) -> send(server, calls, onResponse);
     }
 
+    /** The most nodes that the name of one server is known to stand for. New lines go to each of them in turn. */
+    default int nodesOfAServerMax() {
+        return 1;
+    }
+
     /** A monotonic clock. */
     long nowNs();
 

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit status, unless it is that of the command:%n",
         exitCodeList = {
             "2:an option is wrong",
-            "69:no server serves this client, or the lock is refused although nobody else may have it",
+            "69:no server serves this client, or the cluster cannot grant locks",
             "75:others have held the lock for the whole wait",
             "76:the lock was lost, and the command was stopped"
         })
