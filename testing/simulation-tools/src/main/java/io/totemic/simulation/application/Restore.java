@@ -28,8 +28,11 @@ final class Restore implements Episode {
     public void play(final Cast cast) {
         final Stage stage = cast.stage();
         final Hosts hosts = stage.hosts();
-        final Duration began = stage.now();
         final NodeId source = stage.anyOf(hosts.nodes());
+        final Optional<List<StateCommands.Saved>> earlier =
+                mixesUpBackups(stage) ? Optional.of(backUp(cast, source)) : Optional.empty();
+        earlier.ifPresent(any -> stage.runFor(LATER_MAX));
+        final Duration began = stage.now();
         final List<StateCommands.Saved> backup = backUp(cast, source);
         stage.runFor(stage.upTo(LATER_MAX));
         if (stage.isDrawn(2)) {
@@ -46,12 +49,23 @@ final class Restore implements Episode {
         for (final NodeId node : hosts.nodes()) {
             final SimulatedHost host = stage.cluster().host(node.value());
             StateCommands.setAside(host, node);
-            StateCommands.restore(host, node, backup);
+            StateCommands.restore(host, node, node.equals(hosts.nodes().get(0)) ? earlier.orElse(backup) : backup);
             if (!node.equals(source)) {
                 stage.cluster().copyKeys(source.value(), node.value());
             }
         }
         hosts.start(hosts.nodes());
+        if (earlier.isPresent()) {
+            stage.findings().tell("node " + hosts.nodes().get(0) + " was given an earlier backup");
+            stage.findings().count("procedures: restore from two backups");
+            cast.operator().awaitRing();
+            cast.operator().forceRecoveries();
+        }
+    }
+
+    /** Whether one host gets an earlier backup. The recovery must then continue with the later one. */
+    private static boolean mixesUpBackups(final Stage stage) {
+        return Math.floorMod(stage.cluster().seed(), 3) == 1;
     }
 
     private static List<StateCommands.Saved> backUp(final Cast cast, final NodeId source) {
