@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -84,6 +83,10 @@ final class ResumingWatchTest {
             assertThat(changes.written()).isEqualTo(Map.of("web/new", "here"));
             assertThat(changes.removed()).containsExactly("web/7");
         });
+    }
+
+    private Answer call(final Gateway gateway, final Call call) {
+        return cluster.await(gateway.call(List.of(call)), A_WHILE).get(0);
     }
 
     /** Removes more keys than the map remembers. */
@@ -178,17 +181,15 @@ final class ResumingWatchTest {
         cluster = given.keepOn(1, 2, 3).start().awaitOneRing();
         ofNode = ReplicatedMap.open(cluster.totemic(4), "it", KeptCluster.DURABLE);
         final Gateway gateway = new Gateway(cluster.runFor(A_WHILE).totemic(1), Optional.empty());
-        final Function<Call, Answer> call =
-                one -> cluster.await(gateway.call(List.of(one)), A_WHILE).get(0);
-        final String session = ((Answer.SessionOpened) call.apply(new Call.OpenSession(null))).session();
+        final String session = ((Answer.SessionOpened) call(gateway, new Call.OpenSession(null))).session();
         final EncodedKey prefix = EncodedKey.exactly(Bytes.of(PlainPayloads.ofPrimitive("web/")));
-        call.apply(new Call.Watch(session, 1, "it", prefix, true));
+        call(gateway, new Call.Watch(session, 1, "it", prefix, true));
         write(1, number -> Write.put("first", ""));
         cluster.runFor(SOON);
-        call.apply(new Call.Heartbeat(session, 0));
+        call(gateway, new Call.Heartbeat(session, 0));
         write(1, number -> Write.put("second", ""));
         cluster.runFor(SOON);
-        assertThat(((Answer.Status) call.apply(new Call.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new Call.Heartbeat(session, 0))).changes())
                 .isEmpty();
 
         write(300, number -> switch (number) {
@@ -198,7 +199,7 @@ final class ResumingWatchTest {
         });
         cluster.runFor(SOON);
 
-        assertThat(((Answer.Status) call.apply(new Call.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new Call.Heartbeat(session, 0))).changes())
                 .hasSize(1);
     }
 
