@@ -9,6 +9,8 @@ import io.totemic.async.Refresh;
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -36,6 +38,7 @@ public final class Candidate {
     private final Refresh refresh;
     private volatile LockGrant held;
     private volatile LockGrant resigned;
+    private volatile String published;
 
     /** The grant under which the listener leads; 0 if it does not. Used only by the task. */
     private int toldGrant;
@@ -53,6 +56,7 @@ public final class Candidate {
     public void stand() {
         request.accept(granted -> {
             held = granted;
+            publishIfLeading();
             granted.onChange(refresh::request);
             refresh.request();
         });
@@ -70,6 +74,32 @@ public final class Candidate {
             resigned = now;
             refresh.request();
         }
+    }
+
+    /** See {@link Election#publish}. */
+    public void publish(final String value) {
+        published = checked(value);
+        publishIfLeading();
+    }
+
+    private void publishIfLeading() {
+        final LockGrant now = held;
+        String sent = null;
+        // Another thread may have published meanwhile, and this older value must not be the last to arrive.
+        while (now != null && !Objects.equals(sent, published)) {
+            sent = published;
+            now.publish(sent);
+        }
+    }
+
+    /** Returns a value that a leader may publish, and throws for any other. */
+    public static String checked(final String value) {
+        if (Objects.requireNonNull(value, "value").length() > Leader.VALUE_LENGTH_MAX
+                || !StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
+            throw new IllegalArgumentException("the value of a leader must be whole text of at most "
+                    + Leader.VALUE_LENGTH_MAX + " characters: keep more than that in a map");
+        }
+        return value;
     }
 
     private void compare() {

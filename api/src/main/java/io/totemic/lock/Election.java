@@ -23,6 +23,14 @@ public interface Election extends AutoCloseable {
     /** Lets the next candidate lead, and waits behind all others. Has no effect unless this candidate leads. */
     void resign();
 
+    /**
+     * Shows this value, such as an address, to all who ask for the {@link Leader} while this candidate leads, in this
+     * term and in later ones. Returns at once; others see the value a moment later.
+     *
+     * @throws IllegalArgumentException if it has more than {@link Leader#VALUE_LENGTH_MAX} characters
+     */
+    void publish(String value);
+
     /** Whether this was closed. */
     boolean isClosed();
 

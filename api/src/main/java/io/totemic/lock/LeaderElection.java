@@ -125,6 +125,19 @@ public final class LeaderElection implements Election, AutoCloseable {
     }
 
     /** Whether this was closed. */
+    /**
+     * The name, the token and the published value of the leader, which may be a client. Completes with nothing if
+     * nobody leads, and fails with {@code NotDoneException} if this node does not know.
+     */
+    public CompletionStage<Optional<Leader>> describeLeader() {
+        return locks.leader();
+    }
+
+    @Override
+    public void publish(final String value) {
+        candidate.publish(value);
+    }
+
     @Override
     public boolean isClosed() {
         return locks.isClosed();

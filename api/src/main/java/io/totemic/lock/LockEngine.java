@@ -43,6 +43,9 @@ public interface LockEngine {
 
         CompletionStage<LockTable.State> state(String key);
 
+        /** Only for the table of an election. */
+        CompletionStage<Optional<Leader>> leader();
+
         /** Whether no lock will ever be granted here again. */
         boolean hasEnded();
 

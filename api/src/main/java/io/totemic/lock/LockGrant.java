@@ -38,6 +38,9 @@ public interface LockGrant {
     /** Shares the lock from now on. Completes when readers are admitted, or when that will take longer. */
     Future<?> downgrade();
 
+    /** Attaches a value to the lock for as long as it is held under this token. */
+    void publish(String value);
+
     /** Sets what runs after each change, and must only pass the news on. */
     void onChange(Runnable action);
 }

@@ -13,6 +13,7 @@ import io.totemic.lock.LockTable.Reason;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -246,6 +247,10 @@ public final class Locks implements AutoCloseable {
     public CompletionStage<LockTable.State> state(final String key) {
         LockTable.check(key, null);
         return table.state(key);
+    }
+
+    CompletionStage<Optional<Leader>> leader() {
+        return table.leader();
     }
 
     /** Whether this was closed, or its table has stopped. */

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Answered;
 import io.totemic.client.wire.Transport.Failed;
@@ -15,24 +16,22 @@ import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Keeps a client attached to a node that serves: opens a session, sends its heartbeats, and moves to the next server
- * when the node fails, leaves, has lost quorum or has a blocked replica. No lock depends on these decisions, only on
- * its lease. Part of the loop.
+ * Keeps a client in a session: opens one with a node that serves, and another when that one is over. Its
+ * {@link Heartbeats} decide when it is. Part of the loop.
  */
 final class Attachment {
-    /** How long the node may hold back the answer to a heartbeat. It answers earlier to renew a lease. */
-    private static final Duration HEARTBEAT_WAIT = Duration.ofSeconds(1);
 
     /** What the network and a busy node may add to the time of a call. */
     static final Duration GRACE = Duration.ofMillis(1_500);
 
     static final Duration PAUSE = Duration.ofMillis(100);
-
     static final String SESSION_UNKNOWN =
             "the node has ended the session, or a load balancer has sent the call to another node";
 
@@ -41,7 +40,14 @@ final class Attachment {
 
     /** The parts of a client that live in its session. */
     interface Listener {
+
         void onOpened();
+
+        /** The session is about to move, and answers of its last node no longer count. */
+        Call.ResumeSession onMoving(long epoch);
+
+        /** The session has moved. */
+        void onResumed();
 
         /** The heartbeat was sent at {@code sentNs}. With {@code isAfterGap}, earlier answers were lost. */
         void onStatus(Answer.Status status, long sentNs, boolean isAfterGap);
@@ -49,27 +55,36 @@ final class Attachment {
         /** Comes before the rest of the status, and also from a node that is leaving. */
         void onQuiet(List<Answer.Quiet> times);
 
-        void onLeft();
+        /** A node has answered, but cannot give leases. */
+        void onClusterFault();
+
+        /** This state has nothing of the session any more. */
+        void onLost(StateName state, String why);
+
+        void onLeft(String why);
     }
 
     private final Loop loop;
+    private final SessionWish wish;
     private final List<String> servers;
     private final Listener listener;
     private final CompletableFuture<Void> firstSession = new CompletableFuture<>();
     private final Map<Integer, String> obstacles = new ConcurrentSkipListMap<>();
     private volatile Session session;
     private volatile boolean isServing;
-    private Exchange heartbeat;
+    private Heartbeats heartbeats;
+    private Exchange opening;
     private int server;
     private int failedOpenings;
     private int denials;
     private boolean lacksQuorum;
-    private long troubledSinceNs;
     private long lastStatus;
+    private boolean isAfterGap;
     private boolean isClosed;
 
-    Attachment(final Loop loop, final Listener listener) {
+    Attachment(final Loop loop, final SessionWish wish, final Listener listener) {
         this.loop = loop;
+        this.wish = wish;
         this.listener = listener;
         servers = loop.transport.servers();
     }
@@ -89,10 +104,15 @@ final class Attachment {
         return firstSession;
     }
 
-    /** Why there is no session. */
+    /** Why no node serves. */
     String obstacles() {
         return "no server serves this client"
                 + obstacles.values().stream().map(each -> "; " + each).collect(Collectors.joining());
+    }
+
+    /** Why a lease has not been renewed. */
+    String whyUnleased() {
+        return obstacles.isEmpty() ? "this process has paused, or the cluster could not renew it" : obstacles();
     }
 
     Answer.NotDone refusal() {
@@ -100,18 +120,23 @@ final class Attachment {
     }
 
     void open() {
-        open(loop.transport.lineTo(server), Call.VERSION);
+        // An older node refuses the fields that it does not know.
+        open(
+                loop.transport.lineTo(server),
+                List.of(
+                        new Call.OpenSession(
+                                Call.VERSION, wish.name(), wish.timeout().toMillis()),
+                        new Call.OpenSession(Call.VERSION),
+                        new Call.OpenSession(null)));
     }
 
-    private void open(final Transport.Line line, final Integer version) {
+    private void open(final Transport.Line line, final List<Call> forms) {
         if (isClosed) {
             return;
         }
-        final List<Call> calls = List.of(new Call.OpenSession(version));
-        heartbeat = new Exchange(loop, line, calls, OPENED_WITHIN.multipliedBy(backoff()), response -> {
-            if (version != null && is(response, Failure.MALFORMED)) {
-                // A node of version 1 does not know the field.
-                open(line, null);
+        opening = new Exchange(loop, line, forms.subList(0, 1), OPENED_WITHIN.multipliedBy(backoff()), response -> {
+            if (forms.size() > 1 && is(response, Failure.MALFORMED)) {
+                open(line, forms.subList(1, forms.size()));
             } else {
                 onOpening(line, response);
             }
@@ -122,17 +147,23 @@ final class Attachment {
         return Math.min(BACKOFF_MAX, 1 + failedOpenings / servers.size());
     }
 
-    private static Answer answerOf(final Response response) {
+    /** The answer to a single call; null if there is none. */
+    static Answer answerOf(final Response response) {
         return response instanceof Answered answered ? answered.answers().get(0) : null;
     }
 
-    private static boolean is(final Response response, final Failure failure) {
+    static boolean is(final Response response, final Failure failure) {
         return response instanceof Failed failed && failed.failure() == failure;
     }
 
-    private static String explain(final Response response) {
+    static String explain(final Response response) {
         if (response instanceof Failed failed) {
             return failed.explanation();
+        }
+        if (answerOf(response) instanceof Answer.Checked checked) {
+            return "it does not serve "
+                    + Stream.concat(checked.absent().stream(), checked.unserved().stream())
+                            .toList();
         }
         return answerOf(response) instanceof Answer.NotDone notDone ? notDone.explanation() : SESSION_UNKNOWN;
     }
@@ -140,20 +171,23 @@ final class Attachment {
     private void onOpening(final Transport.Line line, final Response response) {
         if (answerOf(response) instanceof Answer.SessionOpened opened) {
             Loop.LOG.info("Attached to node {} at {}", opened.node(), servers.get(server));
-            session = new Session(loop, server, line, opened);
-            isServing = true;
+            session =
+                    new Session(loop, server, line, opened, () -> Optional.ofNullable(isServing ? session.line : null));
+            heartbeats = session.isLasting
+                    ? new LastingHeartbeats(loop, this, session)
+                    : new BoundHeartbeats(loop, this, session);
             lastStatus = 0;
-            lacksQuorum = false;
             failedOpenings = 0;
-            obstacles.clear();
-            beat(session);
+            setServing(true);
+            heartbeats.start();
             listener.onOpened();
             firstSession.complete(null);
             return;
         }
-        lacksQuorum |= answerOf(response) instanceof Answer.NotDone notDone && notDone.reason() == Reason.NOT_QUORATE;
+        line.abandon();
         denials = is(response, Failure.DENIED) || is(response, Failure.MALFORMED) ? denials + 1 : 0;
-        skipServer(explain(response));
+        onRefusal(server, response);
+        server = (server + 1) % servers.size();
         if (denials >= servers.size() * loop.transport.nodesOfAServerMax()) {
             firstSession.completeExceptionally(new IllegalStateException(obstacles()));
         }
@@ -163,75 +197,83 @@ final class Attachment {
         loop.after(failedOpenings % servers.size() == 0 ? PAUSE.multipliedBy(backoff()) : Duration.ZERO, this::open);
     }
 
-    private void skipServer(final String why) {
-        obstacles.put(server, servers.get(server) + ": " + why);
-        server = (server + 1) % servers.size();
-    }
-
-    private void beat(final Session of) {
-        if (of.equals(session)) {
-            final Duration wait = isServing ? HEARTBEAT_WAIT : Duration.ZERO;
-            final long sentNs = loop.nowNs();
-            heartbeat = new Exchange(
-                    loop, of.line, List.of(new Call.Heartbeat(of.id, wait.toMillis())), wait.plus(GRACE), response -> {
-                        if (of.equals(session)) {
-                            onHeartbeat(of, response, sentNs);
-                        }
-                    });
+    /** A call to this state was refused for the moment, or is not answered. */
+    void onHindered(final StateName state) {
+        if (session != null) {
+            heartbeats.onHindered(state);
         }
     }
 
-    private void onHeartbeat(final Session of, final Response response, final long sentNs) {
-        if (answerOf(response) instanceof Answer.Status status) {
-            final boolean wasAfterGap = status.number() != lastStatus + 1;
-            lastStatus = status.number();
-            listener.onQuiet(status.quiet());
-            if (status.leaving()) {
-                move("the node is leaving");
-                return;
-            }
-            isServing |= status.serving();
-            if (status.serving()) {
-                beat(of);
-            } else {
-                onTrouble(of, "the node has no quorum, or a replica that does not respond");
-            }
-            if (of.equals(session)) {
-                listener.onStatus(status, sentNs, wasAfterGap);
-            }
-        } else if (answerOf(response) instanceof Answer.SessionEnded || is(response, Failure.UNREACHABLE)) {
-            move(explain(response));
-            of.giveUp(explain(response));
-        } else {
+    // Called by the heartbeats.
 
-            onTrouble(of, explain(response));
+    void setServing(final boolean isServingNow) {
+        isServing = isServingNow;
+        if (isServing) {
+            lacksQuorum = false;
+            obstacles.clear();
         }
     }
 
-    /** The first failure never costs the session, because it may be this process that has paused. */
-    private void onTrouble(final Session of, final String why) {
-        troubledSinceNs = isServing ? loop.nowNs() : troubledSinceNs;
-        isServing = false;
-        if (loop.nowNs() - troubledSinceNs < GRACE.toNanos()) {
-            loop.after(PAUSE, () -> beat(of));
-        } else {
-            move(why);
-            of.giveUp(why);
-        }
+    void onObstacle(final int ofServer, final String why) {
+        obstacles.put(ofServer, servers.get(ofServer) + ": " + why);
     }
 
-    private void move(final String why) {
-        Loop.LOG.warn("Leaving {}, and losing all locks and ephemeral entries: {}", servers.get(server), why);
-        leave();
-        skipServer(why);
+    void onRefusal(final int ofServer, final Response response) {
+        lacksQuorum |= answerOf(response) instanceof Answer.NotDone notDone && notDone.reason() == Reason.NOT_QUORATE;
+        onObstacle(ofServer, explain(response));
+    }
+
+    void onClusterFault() {
+        listener.onClusterFault();
+    }
+
+    void onQuiet(final Answer.Status status) {
+        isAfterGap = status.number() != lastStatus + 1;
+        lastStatus = status.number();
+        listener.onQuiet(status.quiet());
+    }
+
+    void onStatus(final Answer.Status status, final long sentNs) {
+        listener.onStatus(status, sentNs, isAfterGap);
+    }
+
+    void onLost(final StateName state) {
+        session.onLost(state);
+        listener.onLost(state, state + " has begun anew, or has ended the session because no node attended it");
+    }
+
+    Call resumption(final long epoch) {
+        return listener.onMoving(epoch);
+    }
+
+    void onPlaced() {
+        lastStatus = 0;
+        setServing(true);
+        listener.onResumed();
+    }
+
+    /** Leaves the session, and waits for no answer of its node. */
+    void giveUp(final String why) {
+        final Session left = session;
+        leaveInOrder(why);
+        left.giveUp(why);
+    }
+
+    /** Leaves the session, whose node may still answer the calls that it has. */
+    void leaveInOrder(final String why) {
+        Loop.LOG.warn("Leaving {}, and losing all locks and ephemeral entries: {}", servers.get(session.server), why);
+        obstacles.putIfAbsent(session.server, servers.get(session.server) + ": " + why);
+        server = (session.server + 1) % servers.size();
+        leave(why);
         open();
     }
 
-    private void leave() {
+    private void leave(final String why) {
         final Session left = session;
+        heartbeats.stop();
         session = null;
         isServing = false;
-        listener.onLeft();
+        listener.onLeft(why);
         left.leave();
     }
 
@@ -240,10 +282,10 @@ final class Attachment {
         isClosed = true;
         final Session last = session;
         if (last == null) {
-            heartbeat.giveUp(TotemicClient.CLOSED);
+            opening.giveUp(TotemicClient.CLOSED);
             return CompletableFuture.completedFuture(null);
         }
-        leave();
+        leave(TotemicClient.CLOSED);
         return last.closed;
     }
 }

@@ -4,8 +4,10 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.TlsSocket;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** The settings of a {@link TotemicClient}. Only the token is required. */
@@ -28,6 +31,8 @@ public final class ClientBuilder {
     private Supplier<String> token;
     private SSLContext tls;
     private Duration timeout = TIMEOUT;
+    private Duration sessionTimeout = Limits.SESSION_TIMEOUT;
+    private String name;
     private boolean createsMaps = true;
 
     ClientBuilder(final List<String> servers) {
@@ -85,6 +90,28 @@ public final class ClientBuilder {
         return this;
     }
 
+    /**
+     * The name under which operators and other clients see this one. By default it is the host and the process id, such
+     * as {@code web-3/4711}. Names need not be unique.
+     *
+     * @throws IllegalArgumentException unless it is one line of 1 to 128 bytes of UTF-8
+     */
+    public ClientBuilder name(final String text) {
+        name = Limits.checkedName(text);
+        return this;
+    }
+
+    /**
+     * How long the client keeps its locks, ephemeral entries and jobs while it reaches no node; 10 s by default. Others
+     * wait that long for what a dead client has held.
+     *
+     * @throws IllegalArgumentException unless it is 3 s to 5 min
+     */
+    public ClientBuilder sessionTimeout(final Duration limit) {
+        sessionTimeout = Limits.checkedSessionTimeout(limit);
+        return this;
+    }
+
     /** Refuses calls to a map, queue or topic that does not exist, instead of having the keepers create it. */
     public ClientBuilder existingMapsOnly() {
         createsMaps = false;
@@ -114,7 +141,25 @@ public final class ClientBuilder {
         Collections.shuffle(shuffled);
         return new TotemicClient(
                 new HttpTransport(shuffled, token, Optional.ofNullable(tls), Addresses::shuffled),
+                new SessionWish(name == null ? nameOfProcess() : name, sessionTimeout),
                 timeout,
                 createsMaps);
+    }
+
+    /** Asking the JDK for the name of the host would wait for a name server. */
+    private static String nameOfProcess() {
+        String host;
+        try {
+            host = Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
+        } catch (final IOException notLinux) {
+            host = Stream.of("HOSTNAME", "COMPUTERNAME")
+                    .map(System::getenv)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse("process");
+        }
+        final String plain = host.replaceAll("[^\\w.-]", "_");
+        return plain.substring(0, Math.min(plain.length(), Limits.NAME_BYTES_MAX / 2)) + "/"
+                + ProcessHandle.current().pid();
     }
 }

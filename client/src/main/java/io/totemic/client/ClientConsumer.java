@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,8 +25,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * One consumer of a client. It is enrolled with each new session, and loses its jobs with the old one. Handlers of lost
- * jobs keep their slots until they end. Part of the loop.
+ * One consumer of a client. It moves with a lasting session, and keeps its jobs then. It is enrolled with each new
+ * session, and loses its jobs with the old one. Handlers of lost jobs keep their slots until they end. Part of the
+ * loop.
  */
 final class ClientConsumer {
 
@@ -65,7 +67,7 @@ final class ClientConsumer {
 
     void review() {
         final Session session = calls.attachment.session();
-        if (enrolment != null && !enrolment.session.equals(session)) {
+        if (enrolment != null && !enrolment.isIn(session)) {
             leave();
         }
         if (isClosed && (enrolment == null || enrolment.verdicts.isEmpty())) {
@@ -78,7 +80,14 @@ final class ClientConsumer {
         if (enrolment != null) {
             enrolment.offer(isClosed ? 0 : slots - handlers + enrolment.running);
             enrolment.lane.send();
+            enrolment.take();
         }
+    }
+
+    /** What the next node is to take over; empty if the queue has nothing of this consumer. */
+    Optional<Call.KeptConsumer> onMoving() {
+        review();
+        return Optional.ofNullable(enrolment).flatMap(Enrolment::onMoving);
     }
 
     /** Takes no more jobs, and stops when the handlers have ended. */
@@ -120,7 +129,17 @@ final class ClientConsumer {
         private final long number = numbers.getAsLong();
         private final Lane lane = new Lane(loop, calls.attachment);
         private final Map<Long, CompletableFuture<Boolean>> verdicts = new TreeMap<>();
-        private Exchange taking;
+        private final Map<Long, JobClaim> claims = new TreeMap<>();
+
+        /** The attachment in which a node has added it; 0 before that, and in a session that ends with its node. */
+        private long attachment;
+
+        private boolean isAdded;
+
+        /** Null unless news are awaited, or a pause after a failure. */
+        private Runnable endTaking;
+
+        private long takings;
         private long after;
         private int running;
         private int offered = -1;
@@ -128,6 +147,23 @@ final class ClientConsumer {
 
         Enrolment(final Session session) {
             this.session = session;
+        }
+
+        boolean isIn(final Session now) {
+            return session.equals(now) && (attachment == 0 || attachment == session.attachmentTo(calls.state));
+        }
+
+        Optional<Call.KeptConsumer> onMoving() {
+            stopTaking();
+            attachment = session.attachmentTo(calls.state);
+            final List<Call.KeptJob> jobs = claims.entrySet().stream()
+                    .map(job -> new Call.KeptJob(
+                            job.getKey(), job.getValue().id(), job.getValue().token()))
+                    .toList();
+            return attachment == 0
+                    ? Optional.empty()
+                    : Optional.of(new Call.KeptConsumer(
+                            calls.state.name(), number, Math.max(0, offered), policy, after, jobs));
         }
 
         private boolean isCurrent() {
@@ -167,28 +203,37 @@ final class ClientConsumer {
                         isOffering = false;
                         hasWarned = false;
                         offered = wanted;
-                        if (taking == null) {
-                            take();
-                        }
+                        isAdded = true;
+                        attachment = session.attachmentTo(calls.state);
                     });
         }
 
         /** The node holds the answer back until it has news. */
-        private void take() {
-            if (isCurrent()) {
-                taking = new Exchange(
+        void take() {
+            if (isAdded && endTaking == null && calls.attachment.isServing()) {
+                final long own = ++takings;
+                final Exchange taking = new Exchange(
                         loop,
                         session.line,
                         List.of(new Call.TakeJobs(session.id, number, after, null)),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
-                        this::onTaken);
+                        response -> {
+                            if (own == takings) {
+                                onTaken(response);
+                            }
+                        });
+                endTaking = () -> taking.giveUp("the news are no longer awaited");
             }
         }
 
+        private void stopTaking() {
+            takings++;
+            Optional.ofNullable(endTaking).ifPresent(Runnable::run);
+            endTaking = null;
+        }
+
         private void onTaken(final Transport.Response response) {
-            if (!isCurrent()) {
-                return;
-            }
+            endTaking = null;
             final Answer answer = response instanceof Transport.Answered answered
                     ? answered.answers().get(0)
                     : null;
@@ -197,16 +242,19 @@ final class ClientConsumer {
                 // An old offer may have overtaken the last one.
                 offered = news.slots();
                 news.jobs().forEach(job -> verdicts.put(job.number(), new CompletableFuture<>()));
+                news.jobs().forEach(job -> claims.put(job.number(), new JobClaim(job.id(), job.token())));
                 news.lost().stream()
                         .map(verdicts::get)
                         .filter(Objects::nonNull)
                         .forEach(verdict -> verdict.complete(false));
                 news.jobs().forEach(this::start);
-                take();
             } else if (answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.REFUSED) {
                 onRefused(notDone.explanation());
             } else {
-                loop.after(Attachment.PAUSE, this::take);
+                endTaking = loop.after(Attachment.PAUSE, () -> {
+                    endTaking = null;
+                    take();
+                });
             }
             review();
         }
@@ -254,6 +302,7 @@ final class ClientConsumer {
 
         private void settle(final long job, final Ending ending, final String error) {
             call((now, ms) -> new Call.EndJob(session.id, number, job, ending, error), answer -> {
+                claims.remove(job);
                 final CompletableFuture<Boolean> verdict = verdicts.remove(job);
                 if (ending == Ending.DONE) {
                     verdict.complete(ClientQueue.isAccepted(answer));
@@ -264,9 +313,7 @@ final class ClientConsumer {
         void end() {
             lane.abort("the consumer has lost its jobs");
             verdicts.values().forEach(verdict -> verdict.complete(false));
-            if (taking != null) {
-                taking.giveUp("the consumer has stopped");
-            }
+            stopTaking();
             // Otherwise the jobs would wait for the end of the session, which waits for the holders of locks.
             session.send(List.of(new Call.StopConsumer(session.id, number)), Attachment.GRACE, response -> {});
         }

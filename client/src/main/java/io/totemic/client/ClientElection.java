@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The candidacy of a client. It stands again whenever it has lost the lead or its node. */
+/** The candidacy of a client. It stands again whenever it has lost the lead or its session. */
 final class ClientElection implements Election {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(5);
 
@@ -69,6 +69,11 @@ final class ClientElection implements Election {
     }
 
     @Override
+    public void publish(final String value) {
+        candidate.publish(value);
+    }
+
+    @Override
     public boolean isClosed() {
         return isClosed;
     }
@@ -79,7 +84,7 @@ final class ClientElection implements Election {
         // The candidate releases a lost lock when its listener has returned.
         loop.run(() -> {
             if (current.wasGranted()) {
-                current.revoke();
+                current.revoke("the election is closed");
             } else {
                 current.release();
             }

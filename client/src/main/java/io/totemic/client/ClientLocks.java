@@ -8,10 +8,13 @@ import io.totemic.async.Deadline;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.StateName;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
+import io.totemic.map.Reason;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,8 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The requests of a client for locks. When the client moves to another node, holders lose their locks, and those that
- * wait ask again there. Part of the loop, except for the methods that make a request.
+ * The requests of a client for locks. They move with a lasting session. When a session ends, holders lose their locks,
+ * and those that wait ask again in the next one. Part of the loop, except for the methods that make a request.
  */
 final class ClientLocks extends ThreadLocks {
     /** How long a request waits for a node, however short its own timeout is. */
@@ -45,16 +48,19 @@ final class ClientLocks extends ThreadLocks {
     private final Set<LeasedLock> waiting = new LinkedHashSet<>();
     private final Set<Long> releasing = new HashSet<>();
 
-    // Those of the current session. A release must not wait behind a request for the same lock.
+    // Those of the current node. A release must not wait behind a request for the same lock.
     private Lane requests;
     private Lane releases;
 
+    private final LeaseGaps gaps = new LeaseGaps();
     private long lastId;
     private boolean isClosed;
 
     ClientLocks(final Loop loop, final Attachment attachment) {
         this.loop = loop;
         this.attachment = attachment;
+        requests = new Lane(loop, attachment);
+        releases = new Lane(loop, attachment);
     }
 
     LeasedLock request(final LeasedLock.Wish wish) {
@@ -112,8 +118,10 @@ final class ClientLocks extends ThreadLocks {
         final Runnable end = () -> refuse(
                 lock,
                 LockTable.Reason.NOT_SERVING,
-                attachment.session() == null ? attachment.obstacles() : "the node has not answered in time");
-        if (lock.isAccepted && attachment.isServing()) {
+                attachment.isServing() ? "the node has not answered in time" : attachment.obstacles());
+        if (lock.isAccepted
+                && attachment.session() != null
+                && (attachment.isServing() || attachment.session().isLasting)) {
             lock.cancelTimer = loop.after(START_OF_TABLE, end);
         } else {
             end.run();
@@ -126,20 +134,29 @@ final class ClientLocks extends ThreadLocks {
             lock.session = attachment.session();
             lock.id = ++lastId;
             byId.put(lock.id, lock);
-            final long id = lock.id;
-            final LeasedLock.Wish wish = lock.wish;
-            call(
-                    requests,
-                    (session, timeoutMs) -> new Call.Acquire(
-                            session.id,
-                            id,
-                            wish.key(),
-                            wish.election(),
-                            wish.mode() == Mode.SHARED,
-                            timeLeftMs(lock).orElse(null),
-                            waiting.size() == 1 ? GRANT_WAIT_MS : 0),
-                    result -> onAcquired(id, result));
+            acquire(lock);
         }
+    }
+
+    private void acquire(final LeasedLock lock) {
+        final long id = lock.id;
+        final LeasedLock.Wish wish = lock.wish;
+        final Lane lane = requests;
+        call(
+                requests,
+                (session, timeoutMs) -> new Call.Acquire(
+                        session.id,
+                        id,
+                        wish.key(),
+                        wish.election(),
+                        wish.mode() == Mode.SHARED,
+                        timeLeftMs(lock).orElse(null),
+                        waiting.size() == 1 ? GRANT_WAIT_MS : 0),
+                result -> {
+                    if (lane.equals(requests)) {
+                        onAcquired(id, result);
+                    }
+                });
     }
 
     private void call(final Lane lane, final Lane.Draft draft, final Consumer<Lane.Result> onResult) {
@@ -152,7 +169,7 @@ final class ClientLocks extends ThreadLocks {
         final LeasedLock lock = byId.get(id);
         if (result.answer() instanceof Answer.Lock status) {
             onLock(status, result.sentNs());
-        } else if (lock != null && !lock.wasGranted() && result.answer() instanceof Answer.NotDone notDone) {
+        } else if (lock != null && !lock.isAccepted && result.answer() instanceof Answer.NotDone notDone) {
             switch (notDone.reason()) {
                 case REFUSED -> refuseForGood(lock, notDone.explanation());
                 case FULL -> refuse(lock, LockTable.Reason.FULL, notDone.explanation());
@@ -173,18 +190,60 @@ final class ClientLocks extends ThreadLocks {
         lock.isAccepted = true;
         if (status.state() == Answer.LockState.GRANTED) {
             lock.onLease(status, sentNs);
+            noteLease(lock, status);
             if (lock.wasGranted() && waiting.remove(lock)) {
                 lock.session.addUser();
                 lock.outcome.complete(new Granted(lock));
             }
         } else if (status.state() != Answer.LockState.WAITING) {
             onEnded(lock, status);
+        } else if (lock.wasGranted()) {
+            gaps.clear();
         }
+    }
+
+    private void noteLease(final LeasedLock lock, final Answer.Lock status) {
+        if (status.leaseMs() == 0) {
+            gaps.clear();
+        } else if (lock.grant() != 0) {
+            gaps.onLease(loop.nowNs());
+        } else if (!lock.isLost()) {
+            gaps.onLateLease(loop.nowNs(), lock.session.timeout);
+            giveUpIfHopeless();
+        }
+    }
+
+    /** The lease of a lock has ended at this time. */
+    void onLeaseOver(final long atNs) {
+        if (attachment.session() != null) {
+            gaps.onGap(atNs, attachment.session().timeout);
+            giveUpIfHopeless();
+        }
+    }
+
+    private void giveUpIfHopeless() {
+        final Session session = attachment.session();
+        if (gaps.isHopeless(loop.nowNs(), session.timeout)) {
+            loop.run(() -> {
+                if (session.equals(attachment.session())) {
+                    attachment.giveUp(
+                            "this client cannot keep its leases, because its network is slow or it keeps pausing");
+                }
+            });
+        }
+    }
+
+    void onClusterFault() {
+        gaps.clear();
+    }
+
+    String whyUnleased() {
+        return attachment.whyUnleased();
     }
 
     private void onEnded(final LeasedLock lock, final Answer.Lock status) {
         if (lock.wasGranted()) {
-            lock.revoke();
+            lock.revoke("the lock has passed on");
         } else if (status.state() == Answer.LockState.BUSY) {
             refuse(lock, LockTable.Reason.BUSY, status.explanation());
         } else if (status.state() == Answer.LockState.FULL) {
@@ -269,7 +328,12 @@ final class ClientLocks extends ThreadLocks {
             onDone.run();
             return;
         }
-        call(releases, (session, timeoutMs) -> new Call.Downgrade(session.id, lock.id), result -> {
+        final Lane lane = releases;
+        call(lane, (session, timeoutMs) -> new Call.Downgrade(session.id, lock.id), result -> {
+            if (!lane.equals(releases)) {
+                downgrade(lock, onDone);
+                return;
+            }
             if (result.answer() instanceof Answer.Lock status) {
                 onLock(status, result.sentNs());
             }
@@ -277,9 +341,77 @@ final class ClientLocks extends ThreadLocks {
         });
     }
 
-    void onOpened() {
+    /** Each node is told, because the last one may have ended before the replicas had the value. */
+    void publish(final LeasedLock lock, final String value) {
+        lock.value = value;
+        if (lock.equals(byId.get(lock.id)) && !lock.isLost()) {
+            final Lane lane = releases;
+            call(lane, (session, timeoutMs) -> new Call.PublishValue(session.id, lock.id, lock.value), result -> {
+                if (lane.equals(releases) && result.answer() instanceof Answer.NotDone notDone) {
+                    if (notDone.reason() == Reason.REFUSED) {
+                        Loop.LOG.warn(
+                                "The leader of {} cannot publish its value: {}", lock.key(), notDone.explanation());
+                    } else {
+                        publish(lock, lock.value);
+                    }
+                }
+            });
+        }
+    }
+
+    /**
+     * The requests that the next node is to take over. It releases all others. No answer of the last node counts any
+     * more, since a lease from there could outlast the timeout that the next node counts from this move.
+     */
+    List<Call.KeptLock> onMoving() {
+        replaceLanes("the client has moved");
+        final List<Call.KeptLock> kept = new ArrayList<>();
+        for (final LeasedLock lock : List.copyOf(byId.values())) {
+            final LeasedLock.Wish wish = lock.wish;
+            if (lock.session.attachmentTo(lock.table()) != 0) {
+                kept.add(new Call.KeptLock(
+                        lock.id,
+                        wish.key(),
+                        wish.election(),
+                        wish.mode() == Mode.SHARED,
+                        timeLeftMs(lock).orElse(null),
+                        lock.wasGranted()));
+            }
+            if (!lock.isAccepted) {
+                acquire(lock);
+            } else if (lock.value != null) {
+                publish(lock, lock.value);
+            }
+        }
+        return kept;
+    }
+
+    private void replaceLanes(final String why) {
+        final List<Lane> old = List.of(requests, releases);
         requests = new Lane(loop, attachment);
         releases = new Lane(loop, attachment);
+        old.forEach(lane -> lane.abort(why));
+    }
+
+    void onResumed() {
+        requests.send();
+        releases.send();
+    }
+
+    /** The table has nothing of the session any more. */
+    void onLost(final StateName table, final String why) {
+        for (final LeasedLock lock : List.copyOf(byId.values())) {
+            if (lock.table().equals(table) && lock.wasGranted()) {
+                byId.remove(lock.id);
+                lock.revoke(why);
+            } else if (lock.table().equals(table)) {
+                askAgain(lock, why);
+            }
+        }
+    }
+
+    void onOpened() {
+        gaps.clear();
         waiting.forEach(this::begin);
     }
 
@@ -289,23 +421,22 @@ final class ClientLocks extends ThreadLocks {
         releases.send();
     }
 
-    void onLeft() {
+    void onLeft(final String why) {
         for (final LeasedLock lock : List.copyOf(byId.values())) {
             if (lock.wasGranted()) {
-                lock.revoke();
+                lock.revoke(why);
             } else {
                 withdraw(lock, () -> {});
             }
         }
         byId.clear();
-        requests.abort("the client has left its node");
-        releases.abort("the client has left its node");
+        replaceLanes("the client has left its node");
     }
 
     void close() {
         isClosed = true;
         List.copyOf(waiting).forEach(lock -> refuseForGood(lock, TotemicClient.CLOSED));
         byId.values().forEach(LeasedLock::onClosing);
-        byId.values().forEach(LeasedLock::revoke);
+        byId.values().forEach(lock -> lock.revoke(TotemicClient.CLOSED));
     }
 }

@@ -47,7 +47,10 @@ final class ClientQueue implements QueueStore {
         this.shared = shared;
         name = calls.state.name();
         lane = calls.newLane();
-        calls.liveInSession(() -> consumers.forEach(ClientConsumer::review), consumersOver);
+        calls.liveInSession(
+                () -> consumers.forEach(ClientConsumer::review),
+                () -> consumers.stream().map(ClientConsumer::onMoving).flatMap(Optional::stream),
+                consumersOver);
         calls.onClosed(() -> calls.loop.run(this::drain));
     }
 
@@ -69,7 +72,7 @@ final class ClientQueue implements QueueStore {
                         name,
                         calls.mayCreate(),
                         ms,
-                        session.idForWrites,
+                        session.idForWrites(),
                         job.id(),
                         job.value(),
                         job.delayS(),
@@ -84,7 +87,7 @@ final class ClientQueue implements QueueStore {
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
-                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, session.idForWrites, id),
+                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }
 
@@ -94,7 +97,7 @@ final class ClientQueue implements QueueStore {
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
-                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, session.idForWrites, id),
+                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }
 

@@ -110,7 +110,7 @@ final class ClientTopic implements TopicStore {
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
                 (session, ms) -> new Call.Publish(
-                        name, calls.mayCreate(), ms, session.idForWrites, StoredEvent.textOf(key), value),
+                        name, calls.mayCreate(), ms, session.idForWrites(), StoredEvent.textOf(key), value),
                 answer -> {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
                     return placeOf(answer);

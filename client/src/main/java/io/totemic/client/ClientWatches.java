@@ -19,7 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The keys, prefixes and topics that a client watches. Each new session is told of all of them. Part of the loop. */
+/** The keys, prefixes and topics that a client watches. Each new node is told of all of them. Part of the loop. */
 final class ClientWatches {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -72,9 +72,12 @@ final class ClientWatches {
         if (watch == null || session == null || !registering.add(id)) {
             return;
         }
+        final String at = session.id;
         call((now, timeoutMs) -> watch.request.toCall(now.id, id), answer -> {
             registering.remove(id);
-            if (!(answer instanceof Answer.Done) || !session.equals(attachment.session())) {
+            if (!session.equals(attachment.session()) || !at.equals(session.id)) {
+                register(id);
+            } else if (!(answer instanceof Answer.Done)) {
                 loop.after(RETRY_AFTER, () -> register(id));
             }
             // So a watch for which the node has no room still reads its entries each second.

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -65,6 +66,11 @@ public final class HeldLock implements Acquisition, AutoCloseable {
     /** Completes when the lock will never be held again. Another holder may have begun before that. */
     public CompletionStage<Void> whenLost() {
         return forApplication(lost);
+    }
+
+    /** Why the lock was last suspended or lost, for people; empty if it never was. */
+    public Optional<String> trouble() {
+        return lock.trouble();
     }
 
     /** Releases the lock. Completes when the cluster has taken note of that, or cannot. */

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.wire.Transport;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class HttpConnection implements AutoCloseable {
     private InputStream in;
     private OutputStream out;
     private long usedAtNs;
+    private long reached;
 
     HttpConnection(final ServerUrl url) {
         this.url = url;
@@ -64,9 +66,20 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
-    HttpReply post(final String path, final String token, final byte[] json) throws IOException {
+    /** The node that has last taken a request which was meant for it alone; 0 for none. */
+    long reached() {
+        return reached;
+    }
+
+    void onReached(final long node) {
+        reached = node;
+    }
+
+    /** Any other than {@code node} refuses the request, unless that is 0. */
+    HttpReply post(final String path, final String token, final long node, final byte[] json) throws IOException {
         final String head = "POST " + url.uri().getRawPath() + path + " HTTP/1.1\r\nHost: "
                 + url.uri().getRawAuthority()
+                + (node == 0 ? "" : "\r\n" + Transport.NODE_HEADER + ": " + node)
                 + "\r\nAuthorization: Bearer " + token + "\r\nContent-Type: application/json\r\nContent-Length: "
                 + json.length + "\r\n\r\n";
         out.write(head.getBytes(StandardCharsets.UTF_8));

@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingDeque;
@@ -40,7 +41,11 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final int MISDIRECTED = 421;
     private static final int IDLE_CONNECTIONS_MAX = 32;
+
+    /** With five nodes behind one address, one batch in a thousand needs more connections, and is repeated later. */
+    private static final int MISDIRECTIONS_MAX = 32;
 
     /** As long as any attempt to open a session may take. */
     private static final Duration RESOLVED_WITHIN = Duration.ofSeconds(10);
@@ -81,8 +86,14 @@ final class HttpTransport extends RealTimeTransport {
         private final ServerUrl url;
         private final Addresses addresses;
 
-        /** The idle connections to each address, the one that was used last first. */
-        private final Map<InetAddress, Deque<HttpConnection>> idle = new ConcurrentHashMap<>();
+        /** One connection to each address that a line has left, so that asking a node again needs no handshake. */
+        private final Map<InetAddress, HttpConnection> spare = new ConcurrentHashMap<>();
+
+        /** Whether two connections to one address may reach different nodes. */
+        private volatile boolean mayBeBalanced = names.size() == 1;
+
+        /** Whether even two requests on one connection may. */
+        private volatile boolean isBalancedByRequest;
 
         private Server(final ServerUrl url, final Addresses.Resolver resolver) {
             this.url = url;
@@ -91,25 +102,39 @@ final class HttpTransport extends RealTimeTransport {
             final var unused = addresses.refresh();
         }
 
-        private Deque<HttpConnection> idleTo(final InetAddress address) {
-            return idle.computeIfAbsent(address, absent -> new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX));
+        private void onMisdirected(final boolean hadReachedNode) {
+            mayBeBalanced = true;
+            if (hadReachedNode) {
+                isBalancedByRequest = true;
+            }
         }
 
         private void forgetAllBut(final List<InetAddress> kept) {
-            for (final InetAddress address : List.copyOf(idle.keySet())) {
+            for (final InetAddress address : List.copyOf(spare.keySet())) {
                 if (!kept.contains(address)) {
-                    Optional.ofNullable(idle.remove(address)).ifPresent(HttpTransport::closeAll);
+                    Optional.ofNullable(spare.remove(address)).ifPresent(HttpConnection::close);
                 }
             }
         }
     }
 
-    /** Keeps the first address that accepts a connection, and looks up nothing after that. */
+    /**
+     * Keeps the first address that accepts a connection, and looks up nothing after that. Once it is pinned to a node,
+     * it keeps only the connections that reach that node.
+     */
     private final class PinnedLine implements Line {
         private final Server server;
 
         /** Null until a connection has been made. */
         private volatile InetAddress address;
+
+        /** The idle connections, the one that was used last first. */
+        private final Deque<HttpConnection> idle = new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX);
+
+        /** 0 for any. */
+        private volatile long node;
+
+        private volatile boolean isAbandoned;
 
         private PinnedLine(final Server server) {
             this.server = server;
@@ -120,6 +145,22 @@ final class HttpTransport extends RealTimeTransport {
             final Sending sending = new Sending();
             senders.execute(() -> onResponse.accept(exchange(this, calls, sending)));
             return sending::abort;
+        }
+
+        @Override
+        public void pinTo(final long wanted) {
+            node = wanted;
+        }
+
+        @Override
+        public void abandon() {
+            isAbandoned = true;
+            lines.remove(this);
+            final HttpConnection last = server.mayBeBalanced || isClosed ? null : idle.poll();
+            if (last != null) {
+                Optional.ofNullable(server.spare.put(address, last)).ifPresent(HttpConnection::close);
+            }
+            closeIdle();
         }
 
         private HttpConnection connect(final Sending sending) throws IOException {
@@ -144,8 +185,8 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
-            final Deque<HttpConnection> open = server.idleTo(to);
-            for (HttpConnection next = open.poll(); next != null; next = open.poll()) {
+            Optional.ofNullable(server.spare.remove(to)).ifPresent(this::keep);
+            for (HttpConnection next = idle.poll(); next != null; next = idle.poll()) {
                 if (sending.use(next).isUsable()) {
                     return next;
                 }
@@ -156,18 +197,27 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private void keep(final HttpConnection connection) {
-            if (!server.idleTo(address).offerFirst(connection) || isClosed) {
+            if (!idle.offerFirst(connection)) {
                 connection.close();
+            }
+            if (isAbandoned || isClosed) {
+                closeIdle();
+            } else {
+                lines.add(this);
             }
         }
 
         private void closeIdle() {
-            Optional.ofNullable(address).map(server.idle::get).ifPresent(HttpTransport::closeAll);
+            closeAll(idle);
         }
     }
 
     private final List<String> names;
     private final List<Server> servers;
+
+    /** Those that may have idle connections. */
+    private final Set<PinnedLine> lines = ConcurrentHashMap.newKeySet();
+
     private final SSLSocketFactory tls;
     private final Supplier<String> token;
 
@@ -203,7 +253,11 @@ final class HttpTransport extends RealTimeTransport {
 
     @Override
     public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
-        return lineTo(server).send(calls, onResponse);
+        final Line line = lineTo(server);
+        return line.send(calls, response -> {
+            line.abandon();
+            onResponse.accept(response);
+        });
     }
 
     @Override
@@ -227,15 +281,28 @@ final class HttpTransport extends RealTimeTransport {
         }
         boolean mayBeSent = false;
         try {
-            final HttpConnection connection = line.connect(sending);
-            mayBeSent = true;
-            final HttpReply reply = connection.post("/client/batch?raw=true", token.get(), json);
-            if (!reply.isLastOnConnection()) {
-                sending.take().ifPresent(line::keep);
+            for (int tries = 0; tries < MISDIRECTIONS_MAX; tries++) {
+                mayBeSent = false;
+                final HttpConnection connection = line.connect(sending);
+                mayBeSent = true;
+                final boolean hadReachedNode = line.node != 0 && connection.reached() == line.node;
+                final HttpReply reply = connection.post("/client/batch?raw=true", token.get(), line.node, json);
+                final boolean isMisdirected = reply.status() == MISDIRECTED;
+                if (isMisdirected) {
+                    line.server.onMisdirected(hadReachedNode);
+                } else {
+                    connection.onReached(line.node);
+                }
+                if (!reply.isLastOnConnection() && (!isMisdirected || line.server.isBalancedByRequest)) {
+                    sending.take().ifPresent(line::keep);
+                }
+                if (!isMisdirected) {
+                    return reply.status() == HttpURLConnection.HTTP_OK
+                            ? new Answered(WireJson.decodeAnswers(reply.body(), calls.size()))
+                            : refusalOf(reply);
+                }
             }
-            return reply.status() == HttpURLConnection.HTTP_OK
-                    ? new Answered(WireJson.decodeAnswers(reply.body(), calls.size()))
-                    : refusalOf(reply);
+            return new Failed(Failure.BUSY, "its load balancer keeps choosing other nodes than node " + line.node);
         } catch (final IOException | RuntimeException e) {
             // What has broken this connection has probably broken the others too.
             line.closeIdle();
@@ -299,6 +366,7 @@ final class HttpTransport extends RealTimeTransport {
     @Override
     public void close() {
         isClosed = true;
+        lines.forEach(PinnedLine::closeIdle);
         servers.forEach(server -> server.forgetAllBut(List.of()));
     }
 }

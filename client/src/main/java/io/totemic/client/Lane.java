@@ -8,6 +8,7 @@ import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport.Answered;
 import io.totemic.client.wire.Transport.Failed;
 import io.totemic.client.wire.Transport.Response;
@@ -17,18 +18,28 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * A queue of calls that go to the node in batches, one batch at a time, and so keep their order. A call is sent again
- * until its deadline, but a write only if it was certainly not made. Part of the loop.
+ * until its deadline. A write is sent again only if it was certainly not made, or if it has a number by which its state
+ * recognises it. Part of the loop.
  */
 final class Lane {
     private static final int PENDING_MAX = 32_768;
     private static final long PENDING_BYTES_MAX = 16L * 1024 * 1024;
     private static final long BATCH_BYTES = 256 * 1024;
+
+    /** All replicas remember the answers to the last batch. Larger ones are worth a call that lets them forget. */
+    private static final long REMEMBERED_BYTES_MAX = 1_024;
+
+    private static final long SLOW_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final Duration FORGOTTEN_AFTER = Duration.ofSeconds(1);
 
     /** What follows from not knowing whether a call was made. */
     enum Kind {
@@ -40,6 +51,13 @@ final class Lane {
 
     /** An answer, and when its call was sent. */
     record Result(Answer answer, long sentNs) {}
+
+    /** How a state knows a write: by its number within one attachment of one session. */
+    private record Numbering(Session session, StateName state, long attachment, long number) {
+        boolean holdsIn(final Session now) {
+            return session.equals(now) && session.attachmentTo(state) == attachment;
+        }
+    }
 
     /** Makes a call just before it is sent. */
     interface Draft {
@@ -55,6 +73,12 @@ final class Lane {
         private final LockScope scope;
         private Runnable cancelTimer;
         private boolean isInFlight;
+
+        /** Null unless it is a write that was sent in a lasting session. */
+        private Numbering numbering;
+
+        /** Whether an earlier attempt may have been made. */
+        private boolean isInDoubt;
 
         /** Why the last attempt was not done; null if there was none. */
         private Answer.NotDone obstacle;
@@ -75,6 +99,13 @@ final class Lane {
     private long pendingBytes;
     private boolean isBusy;
     private String closedBecause;
+    private boolean hasDoubts;
+
+    /** The state whose answer is awaited, and since when. */
+    private Optional<StateName> awaited = Optional.empty();
+
+    private long sentAtNs;
+    private Runnable cancelForgetting = () -> {};
 
     Lane(final Loop loop, final Attachment attachment) {
         this.loop = loop;
@@ -112,8 +143,8 @@ final class Lane {
             // The node ends the call at about this time too, and knows better what became of it.
             call.cancelTimer = loop.after(
                     Attachment.GRACE,
-                    () -> refuse(call, unanswered(call, "the node has not answered within the timeout")));
-        } else if (attachment.session() == null) {
+                    () -> refuse(call, unanswered(call.kind, "the node has not answered within the timeout")));
+        } else if (!attachment.isServing()) {
             refuse(call, attachment.refusal());
         } else {
             refuse(
@@ -125,25 +156,33 @@ final class Lane {
         }
     }
 
-    private static Answer.NotDone unanswered(final Pending call, final String why) {
-        return new Answer.NotDone(call.kind == Kind.WRITE ? Reason.UNKNOWN : Reason.NOT_READY, why);
+    private static Answer.NotDone unanswered(final Kind kind, final String why) {
+        return new Answer.NotDone(kind == Kind.WRITE ? Reason.UNKNOWN : Reason.NOT_READY, why);
     }
 
     /** Sends the next batch, if that is possible now. */
     void send() {
         final Session session = attachment.session();
+        if (awaited.isPresent() && loop.nowNs() - sentAtNs > SLOW_NS) {
+            attachment.onHindered(awaited.get());
+        }
         // Writes to a node that does not answer would only end as unknown.
         if (isBusy || !attachment.isServing()) {
             return;
         }
-        final List<Pending> batch = takeBatch();
-        if (batch.isEmpty()) {
+        final List<Pending> taken = takeBatch(session);
+        if (taken.isEmpty()) {
             return;
         }
+        final List<Pending> batch = new ArrayList<>(taken.size());
         final long sentNs = loop.nowNs();
         final List<Call> calls = new ArrayList<>(batch.size());
         long longestMs = 0;
-        for (final Pending call : List.copyOf(batch)) {
+        for (final Pending call : taken) {
+            if (call.result.isDone()) {
+                // It was behind a write whose outcome has just become unknown.
+                continue;
+            }
             final long timeoutMs = Math.max(
                     1,
                     Math.min(
@@ -152,25 +191,104 @@ final class Lane {
             final Call drafted = call.draft.toCall(session, timeoutMs);
             if (drafted.sinceVersion() > session.version) {
                 // The node would refuse the whole batch.
-                batch.remove(call);
                 refuse(
                         call,
                         new Answer.NotDone(Reason.REFUSED, "the node is too old for this call: upgrade all nodes"));
                 continue;
             }
+            final Optional<StateName> missing =
+                    drafted.attachesTo().filter(state -> session.isLasting && session.attachmentTo(state) == 0);
+            if (missing.isPresent() && batch.isEmpty()) {
+                attach(
+                        session,
+                        call,
+                        missing.get(),
+                        drafted instanceof Call.ToState toState && toState.create(),
+                        timeoutMs);
+                return;
+            }
+            if (missing.isPresent()) {
+                break;
+            }
             longestMs = Math.max(longestMs, timeoutMs);
             call.isInFlight = true;
-            calls.add(drafted);
+            batch.add(call);
+            calls.add(
+                    session.isLasting && drafted instanceof Call.Numbered write
+                            ? numbered(call, write, session)
+                            : drafted);
         }
         if (batch.isEmpty()) {
             loop.run(this::send);
             return;
         }
-        isBusy = true;
-        session.send(calls, Attachment.GRACE.plusMillis(longestMs), response -> onResponse(batch, response, sentNs));
+        final Optional<StateName> state =
+                calls.get(0) instanceof Call.Named named ? Optional.of(named.state()) : Optional.empty();
+        exchange(session, calls, longestMs, state, response -> onResponse(batch, response, sentNs));
     }
 
-    private List<Pending> takeBatch() {
+    private static Call numbered(final Pending call, final Call.Numbered write, final Session session) {
+        if (call.numbering == null || !call.numbering.holdsIn(session)) {
+            call.numbering =
+                    new Numbering(session, write.state(), session.attachmentTo(write.state()), session.nextNumber());
+        }
+        return write.with(
+                new Call.Once(call.numbering.number, !call.scope.holdings().isEmpty()));
+    }
+
+    /** Tells the attachment of a state that keeps the client waiting, since another node may serve it. */
+    private void exchange(
+            final Session session,
+            final List<Call> calls,
+            final long timeoutMs,
+            final Optional<StateName> state,
+            final Consumer<Response> onResponse) {
+        isBusy = true;
+        awaited = state;
+        sentAtNs = loop.nowNs();
+        session.send(calls, Attachment.GRACE.plusMillis(timeoutMs), response -> {
+            awaited = Optional.empty();
+            if (response instanceof Answered answered
+                    && isWorthRepeating(answered.answers().get(0))) {
+                state.ifPresent(attachment::onHindered);
+            }
+            onResponse.accept(response);
+        });
+    }
+
+    /** The call that needs the attachment shares its fate, and is not in flight itself. */
+    private void attach(
+            final Session session,
+            final Pending call,
+            final StateName state,
+            final boolean mayCreate,
+            final long timeoutMs) {
+        final long epoch = session.epoch();
+        exchange(
+                session,
+                List.of(new Call.Attach(session.id, state, mayCreate, timeoutMs, null)),
+                timeoutMs,
+                Optional.of(state),
+                response -> {
+                    final Answer answer = answerOf(response, 0, Kind.REPEATABLE);
+                    if (isWorthRepeating(answer)) {
+                        call.obstacle = (Answer.NotDone) answer;
+                        loop.after(Attachment.PAUSE, this::resume);
+                        return;
+                    }
+                    if (answer instanceof Answer.NotDone notDone) {
+                        refuse(call, notDone);
+                    } else if (session.epoch() == epoch) {
+                        session.onAttached(state);
+                    }
+                    loop.run(this::resume);
+                });
+    }
+
+    private List<Pending> takeBatch(final Session session) {
+        if (hasDoubts) {
+            giveUpDoubtful(session);
+        }
         final List<Pending> batch = new ArrayList<>();
         final List<Pending> cancelled = new ArrayList<>(0);
         final List<Pending> outlived = new ArrayList<>(0);
@@ -199,6 +317,18 @@ final class Lane {
         return batch;
     }
 
+    /** A write cannot be repeated once its session, or the memory of its state, is gone. */
+    private void giveUpDoubtful(final Session session) {
+        final List<Pending> doubtful =
+                queue.stream().filter(call -> call.isInDoubt).toList();
+        hasDoubts = !doubtful.isEmpty();
+        doubtful.stream()
+                .filter(call -> !call.numbering.holdsIn(session))
+                .forEach(call -> refuse(
+                        call,
+                        new Answer.NotDone(Reason.UNKNOWN, "the session has ended before the write was confirmed")));
+    }
+
     private void onResponse(final List<Pending> batch, final Response response, final long sentNs) {
         final List<Answer> answers = new ArrayList<>(batch.size());
         int lastWrite = -1;
@@ -210,8 +340,9 @@ final class Lane {
         for (int i = 0; i < batch.size(); i++) {
             final Pending call = batch.get(i);
             call.isInFlight = false;
-            // A thread that did not wait for this write may have made the later one.
-            final boolean isOvertaken = i < lastWrite && call.kind == Kind.WRITE && !call.terms.isBlocking();
+            // A thread that did not wait for this write may have made the later one. Numbers rule that out.
+            final boolean isOvertaken =
+                    i < lastWrite && call.kind == Kind.WRITE && !call.terms.isBlocking() && call.numbering == null;
             if (isWorthRepeating(answers.get(i))
                     && !isOvertaken
                     && closedBecause == null
@@ -219,18 +350,62 @@ final class Lane {
                 call.obstacle = (Answer.NotDone) answers.get(i);
                 isRepeating = true;
             } else {
+                answers.set(i, finalAnswerTo(call, answers.get(i)));
                 remove(call);
                 call.result.complete(new Result(answers.get(i), sentNs));
             }
         }
-        if (answers.stream()
-                .anyMatch(answer -> answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.UNKNOWN)) {
+        if (answers.stream().anyMatch(Lane::isUnknown)) {
             refuseLaterWrites();
         }
+        forgetLater(batch, answers);
         if (isRepeating) {
             loop.after(Attachment.PAUSE, this::resume);
         } else {
             loop.run(this::resume);
+        }
+    }
+
+    private static boolean isUnknown(final Answer answer) {
+        return answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.UNKNOWN;
+    }
+
+    /** Only the replicas know what has become of an earlier attempt, and only they say that a state is full. */
+    private static Answer finalAnswerTo(final Pending call, final Answer last) {
+        return call.isInDoubt
+                        && last instanceof Answer.NotDone notDone
+                        && !Reason.FULL.name().equals(notDone.code())
+                ? new Answer.NotDone(Reason.UNKNOWN, notDone.explanation())
+                : last;
+    }
+
+    private void forgetLater(final List<Pending> batch, final List<Answer> answers) {
+        Numbering last = null;
+        long bytes = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.get(i).numbering != null) {
+                last = batch.get(i).numbering;
+                bytes += answers.get(i).contentBytes();
+            }
+        }
+        if (last != null) {
+            final Numbering heard = last;
+            cancelForgetting.run();
+            cancelForgetting =
+                    bytes > REMEMBERED_BYTES_MAX ? loop.after(FORGOTTEN_AFTER, () -> forget(heard)) : () -> {};
+        }
+    }
+
+    private void forget(final Numbering last) {
+        final Session session = last.session;
+        if (queue.stream().anyMatch(call -> call.numbering != null) || !attachment.isServing()) {
+            cancelForgetting =
+                    last.holdsIn(attachment.session()) ? loop.after(FORGOTTEN_AFTER, () -> forget(last)) : () -> {};
+        } else if (last.holdsIn(attachment.session())) {
+            session.send(
+                    List.of(new Call.Attach(session.id, last.state, false, null, last.number + 1)),
+                    Attachment.GRACE,
+                    response -> {});
         }
     }
 
@@ -239,9 +414,9 @@ final class Lane {
         final var why = new Answer.NotDone(
                 Reason.NOT_READY, "it could have overtaken an earlier write whose outcome is unknown");
         queue.stream()
-                .filter(call -> call.kind == Kind.WRITE && !call.terms.isBlocking())
+                .filter(call -> call.kind == Kind.WRITE && !call.terms.isBlocking() && !call.isInFlight)
                 .toList()
-                .forEach(call -> refuse(call, why));
+                .forEach(call -> end(call, why));
     }
 
     private void resume() {
@@ -249,17 +424,29 @@ final class Lane {
         send();
     }
 
-    private static Answer answerTo(final Pending call, final int index, final Response response) {
+    /** A numbered write whose outcome is unknown counts as one that is worth repeating. */
+    private Answer answerTo(final Pending call, final int index, final Response response) {
+        final Answer answer = answerOf(response, index, call.kind);
+        if (call.numbering == null || !isUnknown(answer)) {
+            return answer;
+        }
+        call.isInDoubt = true;
+        hasDoubts = true;
+        return new Answer.NotDone(Reason.NOT_READY, ((Answer.NotDone) answer).explanation());
+    }
+
+    private static Answer answerOf(final Response response, final int index, final Kind kind) {
         if (response instanceof Failed failed) {
             return switch (failed.failure()) {
                 case UNREACHABLE, BUSY -> new Answer.NotDone(Reason.NOT_READY, failed.explanation());
                 case DENIED, MALFORMED -> new Answer.NotDone(Reason.REFUSED, failed.explanation());
-                case UNKNOWN -> unanswered(call, failed.explanation());
+                case UNKNOWN -> unanswered(kind, failed.explanation());
             };
         }
         final Answer answer = ((Answered) response).answers().get(index);
-        return answer instanceof Answer.SessionEnded
-                ? new Answer.NotDone(Reason.NOT_READY, Attachment.SESSION_UNKNOWN)
+        return answer instanceof Answer.SessionEnded ended
+                ? new Answer.NotDone(
+                        Reason.NOT_READY, Objects.requireNonNullElse(ended.explanation(), Attachment.SESSION_UNKNOWN))
                 : answer;
     }
 
@@ -269,8 +456,17 @@ final class Lane {
     }
 
     private void refuse(final Pending call, final Answer.NotDone why) {
+        final boolean isOpen = queue.contains(call);
+        end(call, why);
+        if (isOpen && call.isInDoubt) {
+            refuseLaterWrites();
+        }
+    }
+
+    private void end(final Pending call, final Answer.NotDone why) {
         remove(call);
-        call.result.complete(new Result(why, loop.nowNs()));
+        call.result.complete(
+                new Result(call.isInDoubt ? new Answer.NotDone(Reason.UNKNOWN, why.explanation()) : why, loop.nowNs()));
     }
 
     private void remove(final Pending call) {
@@ -293,6 +489,6 @@ final class Lane {
         closedBecause = why;
         List.copyOf(queue)
                 .forEach(call -> refuse(
-                        call, call.isInFlight ? unanswered(call, why) : new Answer.NotDone(Reason.REFUSED, why)));
+                        call, call.isInFlight ? unanswered(call.kind, why) : new Answer.NotDone(Reason.REFUSED, why)));
     }
 }

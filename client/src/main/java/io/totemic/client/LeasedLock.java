@@ -6,6 +6,8 @@ package io.totemic.client;
 
 import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.StateName;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
@@ -13,6 +15,7 @@ import io.totemic.lock.ThreadLocks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +42,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     Session session;
     long id;
     boolean isAccepted;
+    String value;
     Runnable cancelTimer = () -> {};
     private int grants;
 
@@ -50,6 +54,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     private volatile long untilNs;
     private volatile int grant;
     private volatile boolean isLost;
+    private volatile String trouble;
 
     /** What the end of the grant means for the writes that were taken under it; null until it has ended. */
     private final AtomicReference<LockScope.Standing> ending = new AtomicReference<>();
@@ -77,7 +82,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         if (endNs - untilNs > 0) {
             untilNs = endNs;
             cancelTimer.run();
-            cancelTimer = loop.at(endNs, this::suspend);
+            cancelTimer = loop.at(endNs, this::onLeaseOver);
         }
         if (grant == 0) {
             if (grants == 0 && ending.get() == null) {
@@ -86,6 +91,21 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
             grant = ++grants;
             onChange.run();
         }
+    }
+
+    private void onLeaseOver() {
+        trouble = "its lease has run out, because " + locks.whyUnleased();
+        suspend();
+        locks.onLeaseOver(untilNs);
+    }
+
+    /** Why the lock was last suspended or lost; empty if it never was. */
+    Optional<String> trouble() {
+        return Optional.ofNullable(trouble);
+    }
+
+    StateName table() {
+        return wish.election == null ? StateName.LOCKS : new StateName(Candidate.ELECTIONS, wish.election);
     }
 
     private void suspend() {
@@ -116,7 +136,8 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     }
 
     /** The lock will never be held again. */
-    void revoke() {
+    void revoke(final String why) {
+        trouble = isLost ? trouble : why;
         end(LockScope.Standing.LOST);
         isLost = true;
         cancelTimer.run();
@@ -185,6 +206,11 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         loop.run(() -> locks.downgrade(this, () -> done.complete(null)));
         return done;
+    }
+
+    @Override
+    public void publish(final String text) {
+        loop.run(() -> locks.publish(this, text));
     }
 
     @Override

@@ -74,7 +74,7 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
         return await(result);
     }
 
-    private static <T> T await(final CompletableFuture<T> future) {
+    static <T> T await(final CompletableFuture<T> future) {
         try {
             return future.get();
         } catch (final InterruptedException e) {

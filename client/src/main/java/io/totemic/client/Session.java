@@ -6,50 +6,125 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Response;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * A client's session with one node. After the client has left it, the session is closed as soon as no lock of it is in
- * use: closing passes its locks on at once. Part of the loop.
+ * The session of a client. A lasting one moves from node to node, and any other ends with its node. After the client
+ * has left it, the session is closed as soon as no lock of it is in use: closing passes its locks on at once. Part of
+ * the loop.
  */
 final class Session {
-    private static final Duration CLOSED_WITHIN = Duration.ofSeconds(2);
 
+    private static final Duration CLOSED_WITHIN = Duration.ofSeconds(2);
     private static final int EXCHANGES_MAX = 8;
 
-    final String id;
+    /** The way to a node that may take the closing of a lasting session; empty while there is none. */
+    interface Elsewhere {
+        Optional<Transport.Line> line();
+    }
 
-    /** What calls to queues and topics name as their session; null if the node would refuse that field. */
-    final String idForWrites;
-
+    final boolean isLasting;
+    final Duration timeout;
     final int version;
-    final int server;
-    final Transport.Line line;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /** The next four fields change with each move. */
+    String id;
+
+    volatile int server;
+    long node;
+    Transport.Line line;
+
     private final Loop loop;
+    private final Elsewhere elsewhere;
     private final List<Exchange> exchanges = new ArrayList<>();
+
+    /** The states of which it is a guest, each with a number that tells one attachment from a later one. */
+    private final Map<StateName, Long> attached = new LinkedHashMap<>();
+
+    private long epoch = 1;
+    private long lastNumber;
     private int users;
+    private long leftAtNs;
     private boolean isLeft;
     private boolean isClosing;
 
-    Session(final Loop loop, final int server, final Transport.Line line, final Answer.SessionOpened opened) {
+    Session(
+            final Loop loop,
+            final int server,
+            final Transport.Line line,
+            final Answer.SessionOpened opened,
+            final Elsewhere elsewhere) {
         this.loop = loop;
-        this.server = server;
-        this.line = line;
-        id = opened.session();
+        this.elsewhere = elsewhere;
+        isLasting = Boolean.TRUE.equals(opened.resumable());
+        timeout = Duration.ofMillis(opened.timeoutMs());
         version = Objects.requireNonNullElse(opened.version(), 1);
-        idForWrites = version >= 2 ? id : null;
+        onPlaced(server, line, opened);
     }
 
-    void send(final List<Call> calls, final Duration timeout, final Consumer<Response> onResponse) {
-        exchanges.add(new Exchange(loop, line, calls, timeout, response -> {
+    /** A node has opened or resumed the session. */
+    void onPlaced(final int newServer, final Transport.Line newLine, final Answer.SessionOpened opened) {
+        server = newServer;
+        line = newLine;
+        id = opened.session();
+        node = opened.node();
+        if (version >= Call.LASTING_VERSION) {
+            line.pinTo(node);
+        }
+    }
+
+    /** What calls to queues and topics name as their session; null if the node would refuse that field. */
+    String idForWrites() {
+        return version >= 2 ? id : null;
+    }
+
+    long epoch() {
+        return epoch;
+    }
+
+    /** Begins a move. What the last node has not answered within {@code patience} is repeated on the next one. */
+    long nextEpoch(final Duration patience, final String why) {
+        final List<Exchange> open = List.copyOf(exchanges);
+        loop.after(patience, () -> open.forEach(exchange -> exchange.giveUp(why)));
+        return ++epoch;
+    }
+
+    /** The number for a write, which is greater than all before it. */
+    long nextNumber() {
+        return ++lastNumber;
+    }
+
+    /** What stands for the present attachment to this state; 0 if there is none. */
+    long attachmentTo(final StateName state) {
+        return attached.getOrDefault(state, 0L);
+    }
+
+    void onAttached(final StateName state) {
+        attached.computeIfAbsent(state, absent -> nextNumber());
+    }
+
+    void onLost(final StateName state) {
+        attached.remove(state);
+    }
+
+    List<StateName> states() {
+        return List.copyOf(attached.keySet());
+    }
+
+    void send(final List<Call> calls, final Duration limit, final Consumer<Response> onResponse) {
+        exchanges.add(new Exchange(loop, line, calls, limit, response -> {
             exchanges.removeIf(Exchange::isOver);
             onResponse.accept(response);
             closeIfUnused();
@@ -66,6 +141,11 @@ final class Session {
         closeIfUnused();
     }
 
+    /** Whether the application holds a lock of this session. */
+    boolean hasUsers() {
+        return users > 0;
+    }
+
     /** Whether so few batches are under way that one more may have a connection. */
     boolean hasRoom() {
         return exchanges.size() < EXCHANGES_MAX;
@@ -73,6 +153,7 @@ final class Session {
 
     void leave() {
         isLeft = true;
+        leftAtNs = loop.nowNs();
         closeIfUnused();
     }
 
@@ -84,7 +165,27 @@ final class Session {
     private void closeIfUnused() {
         if (isLeft && !isClosing && users == 0 && exchanges.isEmpty()) {
             isClosing = true;
-            send(List.of(new Call.CloseSession(id)), CLOSED_WITHIN, response -> closed.complete(null));
+            close(line);
+        }
+    }
+
+    /** Any node can close a lasting session, until that has run out anyway. */
+    private void close(final Transport.Line through) {
+        final Call call = isLasting ? new Call.CloseSession(id, states()) : new Call.CloseSession(id);
+        final var unused = new Exchange(loop, through, List.of(call), CLOSED_WITHIN, response -> {
+            line.abandon();
+            closed.complete(null);
+            if (isLasting && !(Attachment.answerOf(response) instanceof Answer.Done)) {
+                closeLater();
+            }
+        });
+    }
+
+    private void closeLater() {
+        if (loop.nowNs() - leftAtNs < timeout.toNanos() && !attached.isEmpty()) {
+            loop.after(
+                    Attachment.PAUSE.multipliedBy(2),
+                    () -> elsewhere.line().ifPresentOrElse(this::close, this::closeLater));
         }
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.async.Reply;
 import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
@@ -15,6 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The calls of a client to one replicated state, from its creation to its closing. Safe from any thread. */
 final class StateCalls {
@@ -31,6 +34,7 @@ final class StateCalls {
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
     private volatile boolean mayCreate;
     private volatile Runnable onSession = () -> {};
+    private volatile Supplier<Stream<Call.KeptConsumer>> onMoving = Stream::empty;
     private volatile CompletableFuture<?> ownWork = CompletableFuture.completedFuture(null);
 
     StateCalls(
@@ -62,9 +66,16 @@ final class StateCalls {
     }
 
     /** Has the loop run {@code review} with each {@link #resume}. The state is not drained before {@code over}. */
-    void liveInSession(final Runnable review, final CompletableFuture<?> over) {
+    void liveInSession(
+            final Runnable review, final Supplier<Stream<Call.KeptConsumer>> moving, final CompletableFuture<?> over) {
         onSession = review;
+        onMoving = moving;
         ownWork = over;
+    }
+
+    /** Called by the loop when the session is about to move. */
+    Stream<Call.KeptConsumer> onMoving() {
+        return onMoving.get();
     }
 
     /** False once the state has answered, so that a later call does not bring back one that was destroyed. */

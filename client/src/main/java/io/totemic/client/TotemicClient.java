@@ -10,16 +10,20 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.async.Grant;
 import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.Leader;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.MapStore;
+import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
 import io.totemic.map.TypedMap;
 import io.totemic.payload.PlainPayloads;
@@ -53,9 +57,9 @@ import java.util.function.Supplier;
  * }
  * </pre>
  *
- * <p>A client is attached to one node, which acts for it. If that node fails, the client moves to another one by
- * itself. It then loses its locks and its ephemeral entries, and writes that were under way fail as {@code UNKNOWN}.
- * Watches, candidacies and requests that wait for a lock continue. Safe from any thread; a process needs only one.
+ * <p>A client has a session, which belongs to the cluster. If its node fails, the client moves to another one by
+ * itself, and keeps its locks, offices, ephemeral entries and jobs. It loses them only if it reaches no node within its
+ * {@linkplain ClientBuilder#sessionTimeout timeout}. Safe from any thread; a process needs only one.
  */
 public final class TotemicClient implements Coordinator {
     static final String CLOSED = "the client is closed";
@@ -68,14 +72,14 @@ public final class TotemicClient implements Coordinator {
         public void onOpened() {
             locks.onOpened();
             watches.onOpened();
-            undrained.forEach(StateCalls::resume);
+            resumeCalls();
         }
 
         @Override
         public void onStatus(final Answer.Status status, final long sentNs, final boolean isAfterGap) {
             locks.onStatus(status, sentNs);
             watches.onStatus(status, isAfterGap);
-            undrained.forEach(StateCalls::resume);
+            resumeCalls();
         }
 
         @Override
@@ -84,8 +88,42 @@ public final class TotemicClient implements Coordinator {
         }
 
         @Override
-        public void onLeft() {
-            locks.onLeft();
+        public Call.ResumeSession onMoving(final long epoch) {
+            final Session session = attachment.session();
+            return new Call.ResumeSession(
+                    session.id,
+                    epoch,
+                    name,
+                    session.states(),
+                    locks.onMoving(),
+                    undrained.stream().flatMap(StateCalls::onMoving).toList());
+        }
+
+        @Override
+        public void onResumed() {
+            locks.onResumed();
+            watches.onOpened();
+            resumeCalls();
+        }
+
+        @Override
+        public void onClusterFault() {
+            locks.onClusterFault();
+        }
+
+        @Override
+        public void onLost(final StateName state, final String why) {
+            locks.onLost(state, why);
+        }
+
+        private void resumeCalls() {
+            undrained.forEach(StateCalls::resume);
+            questions.send();
+        }
+
+        @Override
+        public void onLeft(final String why) {
+            locks.onLeft(why);
             undrained.forEach(StateCalls::resume);
         }
     }
@@ -94,6 +132,8 @@ public final class TotemicClient implements Coordinator {
     private final Attachment attachment;
     private final ClientLocks locks;
     private final ClientWatches watches;
+    private final Lane questions;
+    private final String name;
     private final Duration timeout;
     private final boolean createsStates;
     private final Handles handles = new Handles();
@@ -106,11 +146,14 @@ public final class TotemicClient implements Coordinator {
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private volatile boolean isClosed;
 
-    TotemicClient(final Transport transport, final Duration timeout, final boolean createsStates) {
+    TotemicClient(
+            final Transport transport, final SessionWish wish, final Duration timeout, final boolean createsStates) {
+        name = wish.name();
         this.timeout = timeout;
         this.createsStates = createsStates;
         loop = new Loop(transport);
-        attachment = new Attachment(loop, new Parts());
+        attachment = new Attachment(loop, wish, new Parts());
+        questions = new Lane(loop, attachment);
         locks = new ClientLocks(loop, attachment);
         watches = new ClientWatches(loop, attachment);
         loop.run(attachment::open);
@@ -130,7 +173,14 @@ public final class TotemicClient implements Coordinator {
     /** A client on another network, such as that of the simulator. */
     @InternalApi
     public static TotemicClient over(final Transport transport) {
-        return new TotemicClient(transport, ClientBuilder.TIMEOUT, true);
+        return over(transport, "client", Limits.SESSION_TIMEOUT);
+    }
+
+    /** The same with a name and a timeout for its session. */
+    @InternalApi
+    public static TotemicClient over(final Transport transport, final String name, final Duration sessionTimeout) {
+        final var wish = new SessionWish(Limits.checkedName(name), Limits.checkedSessionTimeout(sessionTimeout));
+        return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true);
     }
 
     /** Waits for the first session, or closes the client and throws. */
@@ -326,6 +376,39 @@ public final class TotemicClient implements Coordinator {
         return elections.get(name);
     }
 
+    /**
+     * Who leads this election; empty if nobody does. This client need not be a candidate.
+     *
+     * @throws NotDoneException if no node can tell within the client's timeout
+     */
+    public Optional<Leader> leaderOf(final String election) {
+        return RemoteCall.await(askForLeader(election, true));
+    }
+
+    /** Like {@link #leaderOf}, but does not block. */
+    public CompletionStage<Optional<Leader>> leaderOfAsync(final String election) {
+        return askForLeader(election, false).whenCompleteAsync((leader, failure) -> {}, loop.transport.callbacks());
+    }
+
+    private CompletableFuture<Optional<Leader>> askForLeader(final String election, final boolean isBlocking) {
+        Candidate.ELECTIONS.checkedGroupOf(election);
+        checkOpen();
+        final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), isBlocking);
+        return questions
+                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.GetLeader(election))
+                .thenApply(result -> {
+                    if (result.answer() instanceof Answer.NotDone notDone) {
+                        throw new NotDoneException(notDone.reason(), notDone.explanation());
+                    }
+                    return ((Answer.Leading) result.answer()).toLeader();
+                });
+    }
+
+    /** The name under which operators and other clients see this one. */
+    public String name() {
+        return name;
+    }
+
     private void checkOpen() {
         if (isClosed) {
             throw new IllegalStateException(CLOSED);
@@ -346,7 +429,7 @@ public final class TotemicClient implements Coordinator {
 
     /**
      * Closes the client. Pending calls have a second to finish. Holders lose their locks at once, and have 5 s
-     * to unlock them; other locks pass on when the session runs out, 10 s after this call.
+     * to unlock them; other locks pass on when the session has run out.
      */
     public synchronized CompletionStage<Void> closeAsync() {
         if (!isClosed) {
@@ -355,6 +438,7 @@ public final class TotemicClient implements Coordinator {
             undrained.forEach(StateCalls::close);
             loop.run(() -> {
                 locks.close();
+                questions.abort(CLOSED);
                 loop.after(CLOSED_WITHIN, this::onClosed);
                 final var unused = CompletableFuture.allOf(
                                 undrained.stream().map(StateCalls::whenDrained).toArray(CompletableFuture<?>[]::new))

@@ -57,7 +57,8 @@ final class HttpTransportTest {
     void start() throws IOException {
         for (final int node : List.of(1, 2)) {
             final HttpServer server = HttpServer.create(new InetSocketAddress(address(node), port), 0);
-            final byte[] answer = WireJson.encodeAnswers(List.of(new Answer.SessionOpened("s", node, 1, 1)), true);
+            final byte[] answer =
+                    WireJson.encodeAnswers(List.of(new Answer.SessionOpened("s", node, 1, 1, null)), true);
             server.createContext("/", exchange -> {
                 // So each call needs a new connection.
                 exchange.getResponseHeaders().add("Connection", "close");

@@ -82,11 +82,11 @@ final class PlayedNode implements Transport {
 
     private Answer answer(final Call call) {
         if (call instanceof Call.Heartbeat) {
-            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of());
+            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null);
         }
         received.add(call);
         return call instanceof Call.OpenSession
-                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version)
+                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, null)
                 : answers.apply(call);
     }
 

@@ -70,10 +70,10 @@ final class WithoutPekkoTest {
 
         private Answer answer(final Call call) {
             if (call instanceof Call.OpenSession) {
-                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION);
+                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null);
             }
             if (call instanceof Call.Heartbeat) {
-                return new Answer.Status(1, true, false, List.of(), List.of(), List.of());
+                return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null);
             }
             if (call instanceof Call.Acquire acquire) {
                 return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, PLACE, 60_000, null);

@@ -76,12 +76,13 @@ public final class CorosyncConfParser {
             return new ParsedConfig(findings.problems(), findings.notices(), Optional.empty());
         }
         final TotemConfig totemConfig = totem.build();
+        final boolean isKeeper = totemic.text("keep").equals("yes");
         final ClusterConfig config = new ClusterConfig(
                 totemConfig,
                 nodeList.build(),
                 quorum.build(),
                 logging.build(),
-                new SystemConfig(system.text("state_dir"), totemic.text("keep").equals("yes")),
+                new SystemConfig(system.text("state_dir"), isKeeper, isKeeper ? totemic.integer("client_lease") : 0),
                 protection.build(),
                 transport.build(totemConfig.clusterName(), interfaces.build(totemConfig.tokenMs())),
                 findings.notices());

@@ -180,6 +180,7 @@ final class KeyTable {
             fencing | word | | none | none, external | Whether an external mechanism fences lost nodes, on which some quorum options rely. With external, leases, locks and singletons need only quorum; otherwise a majority.
             data_destination | word | | multi_destination | multi_destination, multicast | Whether a data frame is sent once to each node or once to a multicast group.
             keep | word | | no | yes, no | Whether totemic node holds a replica of every map, lock table, queue and topic of its cluster. Has no effect on a node that is embedded in an application. Needs a quorum provider, unless there is only one node.
+            client_lease | u32 | ms | 5000 | 0..60000 | The longest lease that keepers give a client on its locks; 0 for at most 2 s. Only a keeper uses it, and a majority of the nodes must have it. Too small: a stall of a client ends its lead, and the command of totemic lock. Too large: a new election, and all locks after a restart of the cluster, wait that much longer.
             aeron_dir | string | | | | Directory of the media driver; empty for a private one.
             corosync_clients | word | | auto | auto, yes, no | Whether programs that use Corosync's client libraries, such as Pacemaker, can connect on this host; with auto they can if the node runs as root. Only one process in a network namespace can serve them.
             """;

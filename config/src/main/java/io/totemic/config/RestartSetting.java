@@ -42,6 +42,7 @@ record RestartSetting(List<String> keys, Function<ClusterConfig, Object> effecti
             of(config -> config.quorum().isFenced() ? "external" : "none", "totemic.fencing"),
             of(config -> config.system().stateDir(), "system.state_dir"),
             of(config -> config.system().isKeeper() ? "yes" : "no", "totemic.keep"),
+            of(config -> config.system().clientLeaseMs(), "totemic.client_lease", "totemic.keep"),
             of(config -> config.transport().idleStrategy(), "totemic.idle_strategy"),
             of(config -> config.transport().dataDestination(), "totemic.data_destination"),
             of(config -> config.transport().multicastAddress(), "totem.interface.mcastaddr", "totem.cluster_name"),

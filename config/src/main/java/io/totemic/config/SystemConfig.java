@@ -13,8 +13,12 @@ import java.util.Objects;
  *
  * @param stateDir directory of all that the node stores; empty if not set
  * @param isKeeper whether {@code totemic.keep} is {@code yes}
+ * @param clientLeaseMs the longest lease of a client that this node waits for; 0 if it is no keeper
  */
-public record SystemConfig(String stateDir, boolean isKeeper) {
+public record SystemConfig(String stateDir, boolean isKeeper, int clientLeaseMs) {
+
+    /** The default of {@code totemic.client_lease}. */
+    public static final int CLIENT_LEASE_MS = 5_000;
 
     public SystemConfig {
         Objects.requireNonNull(stateDir, "stateDir");
@@ -23,5 +27,10 @@ public record SystemConfig(String stateDir, boolean isKeeper) {
     /** For a node that is no keeper. */
     public SystemConfig(final String stateDir) {
         this(stateDir, false);
+    }
+
+    /** With the default lease for the clients of a keeper. */
+    public SystemConfig(final String stateDir, final boolean isKeeper) {
+        this(stateDir, isKeeper, isKeeper ? CLIENT_LEASE_MS : 0);
     }
 }

@@ -8,6 +8,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
@@ -15,18 +16,22 @@ import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
 import io.totemic.memory.ClientBudget;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
@@ -104,7 +109,12 @@ final class ClientRoutes implements AutoCloseable {
                 : request.entity().toStrict(BODY_WITHIN.toMillis(), Limits.BODY_BYTES_MAX, system);
         return body.handleAsync(
                         (whole, failure) -> failure == null
-                                ? make(name, whole.getData().toArray(), isRaw, rights.orElseThrow())
+                                ? make(
+                                        name,
+                                        whole.getData().toArray(),
+                                        isRaw,
+                                        rights.orElseThrow(),
+                                        () -> addressOf(request))
                                 : CompletableFuture.completedFuture(JsonAnswers.error(
                                                 StatusCodes.REQUEST_TIMEOUT,
                                                 "the body must arrive within " + BODY_WITHIN.toSeconds() + " s")
@@ -112,6 +122,13 @@ final class ClientRoutes implements AutoCloseable {
                         Runnable::run)
                 .thenCompose(response -> response)
                 .whenComplete((response, failure) -> account.close());
+    }
+
+    private static String addressOf(final HttpRequest request) {
+        return request.getAttribute(AttributeKeys.remoteAddress)
+                .flatMap(RemoteAddress::getAddress)
+                .map(InetAddress::getHostAddress)
+                .orElse("");
     }
 
     private Optional<HttpResponse> denialOf(final HttpRequest request, final boolean hasToken) {
@@ -138,6 +155,13 @@ final class ClientRoutes implements AutoCloseable {
             return error(StatusCodes.METHOD_NOT_ALLOWED, "only POST is allowed here")
                     .map(response -> response.addHeader(RawHeader.create("Allow", "POST")));
         }
+        if (request.getHeader(Transport.NODE_HEADER)
+                .filter(wanted -> !wanted.value().equals(gateway.orElseThrow().node()))
+                .isPresent()) {
+            return error(
+                    StatusCodes.MISDIRECTED_REQUEST,
+                    "this is node " + gateway.orElseThrow().node() + ": try another connection");
+        }
         final long mostBytes = Math.min(Limits.BODY_BYTES_MAX, budget.mostBytes(ClientBudget.Use.HTTP) / COPIES);
         final long bytes = request.entity().getContentLengthOption().orElse(mostBytes);
         if (bytes > mostBytes) {
@@ -155,7 +179,11 @@ final class ClientRoutes implements AutoCloseable {
     }
 
     private CompletionStage<HttpResponse> make(
-            final String name, final byte[] body, final boolean isRaw, final Rights rights) {
+            final String name,
+            final byte[] body,
+            final boolean isRaw,
+            final Rights rights,
+            final Supplier<String> address) {
         final boolean isBatch = name.equals(BATCH);
         final List<Call> calls;
         try {
@@ -164,7 +192,7 @@ final class ClientRoutes implements AutoCloseable {
             return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
         }
         return gateway.orElseThrow()
-                .call(calls, rights)
+                .call(calls, rights, address)
                 .thenApplyAsync(answers -> respond(answers, isBatch, isRaw), system.executionContext());
     }
 

@@ -59,7 +59,8 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 snapshot.sickNodes(node.replicas()),
                 node.replicas().budget(),
                 NodeResources.of(node.replicas()).budget().states(),
-                countsOf(NodeResources.of(node.replicas()))));
+                countsOf(NodeResources.of(node.replicas())),
+                new ClientLists(NodeResources.of(node.replicas())).all()));
     }
 
     private static Map<String, Map<String, Long>> countsOf(final NodeResources resources) {

@@ -104,6 +104,8 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/replicas", state.replicas());
         add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
+        add("/cluster/sessions", budget.inTurn(state.sessions()));
+        add("/cluster/end-session", state.endSession());
         add("/cluster/roles", budget.inTurn(state.roles()));
         for (final StateType type : StateTypes.ALL) {
             type.lists().forEach(list -> add("/cluster/" + list, budget.inTurn(state.rows(type.kind(), list))));

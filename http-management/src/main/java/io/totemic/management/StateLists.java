@@ -17,6 +17,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.replicated.StateKind;
 import io.totemic.roles.RolesType;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaRegistry.Inspection;
 import io.totemic.spi.StateType;
@@ -68,7 +69,9 @@ final class StateLists {
             List<Long> waiters,
             String token,
             boolean isCurrent,
-            Long sinceMs) {}
+            Long sinceMs,
+            List<String> holderClients,
+            List<String> waiterClients) {}
 
     record LeaderView(
             String name,
@@ -78,7 +81,9 @@ final class StateLists {
             String token,
             boolean isCurrent,
             Long sinceMs,
-            String reason) {}
+            String reason,
+            String leaderClient,
+            List<String> candidateClients) {}
 
     record RoleView(String name, String workload, List<Long> active, List<Long> standby, boolean isCurrent) {
         private String position() {
@@ -100,7 +105,9 @@ final class StateLists {
                     idsOf(lock.waiters()),
                     lock.token(),
                     isServing(table),
-                    lock.sinceMs().orElse(null));
+                    lock.sinceMs().orElse(null),
+                    holderClientsOf(lock),
+                    waiterClientsOf(lock));
         }
     }
 
@@ -239,7 +246,22 @@ final class StateLists {
                 held.map(LockQueues.QueuedLock::token).orElse(null),
                 isServing(election),
                 held.flatMap(LockQueues.QueuedLock::sinceMs).orElse(null),
-                election.status().reason());
+                election.status().reason(),
+                held.map(lock -> holderClientsOf(lock).get(0)).orElse(null),
+                held.map(StateLists::waiterClientsOf).orElse(List.of()));
+    }
+
+    private static List<String> holderClientsOf(final LockQueues.QueuedLock lock) {
+        return namesOf(lock.clients().stream().limit(lock.holders().size()));
+    }
+
+    private static List<String> waiterClientsOf(final LockQueues.QueuedLock lock) {
+        return namesOf(lock.clients().stream().skip(lock.holders().size()));
+    }
+
+    /** Null stands for a request that the node has made itself. */
+    private static List<String> namesOf(final Stream<Optional<GuestView>> clients) {
+        return clients.map(client -> client.map(GuestView::name).orElse(null)).toList();
     }
 
     private String textOf(final Supplier<?> decoder) {

@@ -71,6 +71,38 @@ final class StateRoutes extends AllDirectives {
         return list("roles", StateLists::roles);
     }
 
+    Route sessions() {
+        return at(
+                "sessions",
+                get(() -> paged(paging ->
+                        complete(JsonAnswers.of(StatusCodes.OK, clients().page(paging))))));
+    }
+
+    Route endSession() {
+        return at(
+                "end-session",
+                post(() -> guard.own(sender -> RequestBodies.read(body -> required("id", id -> revoke(id, sender))))));
+    }
+
+    private ClientLists clients() {
+        return new ClientLists(NodeResources.of(replicas));
+    }
+
+    private Route revoke(final String id, final String sender) {
+        final Optional<CompletableFuture<Boolean>> revoked = clients().revoke(id);
+        if (revoked.isEmpty()) {
+            return complete(JsonAnswers.error(
+                    StatusCodes.NOT_FOUND, "this node knows no session " + id + "; see /cluster/sessions"));
+        }
+        LOG.warn("The end of session {} was requested over HTTP by {}", id, sender);
+        return completeWithFuture(revoked.get()
+                .thenApply(isConfirmed -> isConfirmed
+                        ? HttpResponse.create().withStatus(StatusCodes.NO_CONTENT)
+                        : JsonAnswers.error(
+                                StatusCodes.GATEWAY_TIMEOUT,
+                                "not all states have confirmed that: try again on another node")));
+    }
+
     Route change(final JobChanges.Change change) {
         return at(
                 change.label() + "-job",

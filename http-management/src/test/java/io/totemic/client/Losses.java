@@ -11,6 +11,6 @@ public final class Losses {
     private Losses() {}
 
     public static void revoke(final LockGrant grant) {
-        ((LeasedLock) grant).revoke();
+        ((LeasedLock) grant).revoke("a test has taken it");
     }
 }

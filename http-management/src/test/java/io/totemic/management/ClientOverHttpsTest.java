@@ -234,15 +234,31 @@ final class ClientOverHttpsTest {
         final JsonNode document = JSON.readTree(send("GET", "/openapi.json", "").body());
         final List<String> called = new ArrayList<>();
         String session = "";
+        String resumable = JSON.readTree(
+                        post("open-session", "{'timeoutMs':60000}").body())
+                .path("session")
+                .asText();
         for (final var path : document.get("paths").properties()) {
             if (path.getKey().startsWith(ClientRoutes.PREFIX)) {
                 final JsonNode request = path.getValue().at("/post/requestBody/content/application~1json");
-                final String body = request.get("example").toString().replace("SESSION", session);
+                final String body = request.get("example")
+                        .toString()
+                        .replace("SESSION", session)
+                        .replace("RESUMABLE", resumable);
+                if (path.getKey().endsWith("/publish-value")) {
+                    final String candidacy = "{'session':'" + session + "','id':2,'election':'reporter'}";
+                    assertThat(post("acquire", candidacy).body()).containsAnyOf("GRANTED", "WAITING");
+                    assertThat(post("acquire", candidacy).body()).contains("GRANTED");
+                }
                 final String answer = send("POST", path.getKey(), body).body();
 
                 assertMatches(document, request, body);
                 assertMatches(document, path.getValue().at("/post/responses/200/content/application~1json"), answer);
-                session = JSON.readTree(answer).path("session").asText(session);
+                if (path.getKey().endsWith("/resume-session")) {
+                    resumable = JSON.readTree(answer).path("session").asText();
+                } else {
+                    session = JSON.readTree(answer).path("session").asText(session);
+                }
                 called.add(path.getKey());
             }
         }

@@ -19,14 +19,18 @@ import io.totemic.storage.RecordFiles;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * The group in which nodes tell each other which state files they have, so that a backup knows what it lacks. A node is
- * a member from when it has such a file, or opens a durable state. Events are handled on the ring loop.
+ * The group in which nodes tell each other which state files they have, for backups and for the census. A node is a
+ * member from when it has such a file, opens a durable state, or is a keeper. Events are handled on the ring loop.
  *
  * <p>Source: {@code docs/decisions/0100-whole-backups.md}.
  */
@@ -45,6 +49,8 @@ public final class InventoryGroup {
     private static final class Question {
         private final CompletableFuture<FileInventory> result = new CompletableFuture<>();
         private final SortedMap<String, NodeSet> files = new TreeMap<>();
+        private NodeSet told = NodeSet.EMPTY;
+
         /** Null until the question has been delivered. */
         private NodeSet awaited;
 
@@ -78,6 +84,7 @@ public final class InventoryGroup {
         final InventoryGroup inventory = new InventoryGroup(node, atDeadline);
         NodeServices.of(node).resources().inventory(inventory::ask);
         inventory.files.whenUsed().thenRun(inventory::join);
+        NodeServices.of(node).registry().keeping().whenBegun().thenRun(inventory::join);
         inventory.files.names().whenComplete((names, failure) -> {
             if (failure != null || !names.isEmpty()) {
                 inventory.join();
@@ -88,17 +95,29 @@ public final class InventoryGroup {
     private synchronized void join() {
         if (!hasJoined) {
             hasJoined = true;
+            node.services().spawn(CensusActor.create(node, this), "totemic-census");
             node.joinForProcess(NAME, 0, this::onEvents, null, 0).thenAccept(group::complete);
         }
     }
 
     private CompletableFuture<FileInventory> ask() {
         return node.groups()
-                .thenCompose(groups -> askMembers().thenApply(told -> withUntold(told, groups)))
+                .thenCompose(groups -> askMembers().result.thenApply(told -> withUntold(told, groups)))
                 .toCompletableFuture();
     }
 
-    private synchronized CompletableFuture<FileInventory> askMembers() {
+    /** The files of all these nodes together; empty unless each of them has told. */
+    synchronized CompletionStage<Optional<SortedSet<String>>> filesOf(final NodeSet nodes) {
+        if (!nodes.isSubsetOf(members)) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        final Question question = askMembers();
+        return question.result.thenApply(all -> nodes.isSubsetOf(question.told)
+                ? Optional.of(new TreeSet<>(all.files().keySet()))
+                : Optional.empty());
+    }
+
+    private synchronized Question askMembers() {
         join();
         final long number = ++asked;
         final Question question = new Question();
@@ -106,7 +125,7 @@ public final class InventoryGroup {
         group.thenAccept(
                 joined -> send(new InventoryMessage(false, joined.self().node(), number, List.of())));
         atDeadline.execute(() -> finish(number));
-        return question.result;
+        return question;
     }
 
     /** Of a node with an older build, only the groups that it has joined are known. It stores only maps. */
@@ -168,6 +187,7 @@ public final class InventoryGroup {
                 own.awaited = members;
             }
         } else if (own != null && own.awaited != null) {
+            own.told = own.told.plus(own.awaited.and(from));
             own.awaited = own.awaited.minus(from);
             message.files().forEach(name -> own.files.merge(name, from, NodeSet::plus));
         }

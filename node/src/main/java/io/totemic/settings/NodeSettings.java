@@ -58,6 +58,7 @@ import java.util.concurrent.TimeUnit;
  * @param isFenced whether something else fences lost nodes
  * @param links the links that are used
  * @param silenceNs see {@link TotemConfig#silenceMs}
+ * @param clientLeaseNs {@code totemic.client_lease}; 0 if the node is no keeper
  */
 @InternalApi
 public record NodeSettings(
@@ -71,7 +72,8 @@ public record NodeSettings(
         CpgSettings groups,
         boolean isFenced,
         LinksConfig links,
-        long silenceNs) {
+        long silenceNs,
+        long clientLeaseNs) {
 
     /**
      * How frames are encrypted.
@@ -159,7 +161,8 @@ public record NodeSettings(
                 CpgSettings.DEFAULT,
                 config.quorum().isFenced(),
                 config.links(),
-                nanos(totem.silenceMs()));
+                nanos(totem.silenceMs()),
+                nanos(config.system().clientLeaseMs()));
     }
 
     /**
@@ -194,7 +197,8 @@ public record NodeSettings(
                 groups,
                 isFenced,
                 next.links(),
-                next.silenceNs());
+                next.silenceNs(),
+                clientLeaseNs);
     }
 
     /**
@@ -313,7 +317,8 @@ public record NodeSettings(
                 groups,
                 isFenced,
                 links,
-                silenceNs);
+                silenceNs,
+                clientLeaseNs);
     }
 
     /** The nodelist, as other nodes receive it. */
@@ -344,7 +349,8 @@ public record NodeSettings(
                 membership.consensusNs() + totem.timers().holdNs(),
                 totem.timers().holdNs(),
                 silenceNs,
-                membership.capabilities().has(Capability.PULSES));
+                membership.capabilities().has(Capability.PULSES),
+                clientLeaseNs);
     }
 
     /** A turn of the ring loop that takes longer counts as a pause. */
@@ -375,7 +381,8 @@ public record NodeSettings(
                 groups,
                 isFenced,
                 links,
-                silenceNs);
+                silenceNs,
+                clientLeaseNs);
     }
 
     /** A copy with other settings of the group service. */
@@ -391,7 +398,25 @@ public record NodeSettings(
                 newGroups,
                 isFenced,
                 links,
-                silenceNs);
+                silenceNs,
+                clientLeaseNs);
+    }
+
+    /** These settings with another {@code totemic.client_lease}. */
+    public NodeSettings withClientLease(final int leaseMs) {
+        return new NodeSettings(
+                self,
+                configured,
+                clusterId,
+                protection,
+                membership,
+                totem,
+                quorum,
+                groups,
+                isFenced,
+                links,
+                silenceNs,
+                nanos(leaseMs));
     }
 
     private static long nanos(final int millis) {

@@ -6,6 +6,7 @@ package io.totemic.spi;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,19 @@ public interface ClientRequests {
     /** The state is of this type. Calls must take effect in the order in which they are made here. */
     Running make(Call.ToState call, OpenState state, Session session);
 
+    /** The same in a session that is a guest of the state. Only for a type whose states have guests. */
+    default Running make(final Call.ToState call, final OpenState state, final Session session, final GuestCall guest) {
+        return make(call, state, session);
+    }
+
+    /** The session has come from another node, where it has used this state, and says what it still has. */
+    default void onResumed(
+            final Call.ResumeSession call,
+            final StateName name,
+            final OpenState state,
+            final Session session,
+            final Visit visit) {}
+
     /** Only for a type that has such calls. */
     default Optional<Waiting> make(final Call.ToType call, final Session session) {
         return Optional.empty();
@@ -64,6 +78,11 @@ public interface ClientRequests {
     }
 
     default void onEnded(final Session session, final boolean isPlanned) {}
+
+    /** The session goes on elsewhere, so this node forgets it, and gives up nothing in its name. */
+    default void onMoved(final Session session) {
+        onEnded(session, true);
+    }
 
     /** How many ended sessions are still being cleared away. They count against the limit of sessions. */
     default int endingSessions() {

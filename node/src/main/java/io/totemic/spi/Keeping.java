@@ -9,6 +9,8 @@ import io.totemic.protocol.group.GroupMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What the keeper of a node and its replicas tell each other. Empty on other nodes. Safe from any thread. */
@@ -74,7 +76,20 @@ public final class Keeping {
     private volatile NodeSet keepers = NodeSet.EMPTY;
     private volatile Map<String, String> missing = Map.of();
 
+    private final CompletableFuture<Void> begun = new CompletableFuture<>();
+
     Keeping() {}
+
+    /** This node is a keeper from now on. */
+    public void begin() {
+        missing = Map.of(KEEPERS, "the keeper is looking for its states");
+        begun.complete(null);
+    }
+
+    /** Completes if this node becomes a keeper. */
+    public CompletionStage<Void> whenBegun() {
+        return begun;
+    }
 
     /** Makes the next replica of this group that of a keeper. */
     public Note add(final String group) {

@@ -17,6 +17,14 @@ public interface OpenState {
         return Optional.empty();
     }
 
+    /** Whether the sessions of clients can be guests of this state. */
+    default boolean hasGuests() {
+        return false;
+    }
+
+    /** Only for a state that has guests. The request comes before all calls that are made after it. */
+    default void host(final GuestRequest request) {}
+
     boolean isClosed();
 
     void close();

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +87,7 @@ public final class ReplicaRegistry {
         private volatile Consumer<Runnable> departureDeadline = giveUp -> {};
         private volatile Optional<Boolean> isDurable = Optional.empty();
         private volatile Supplier<Content> content = () -> Content.Lists.NONE;
+        private volatile Supplier<List<GuestView>> guests = List::of;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
 
         private Registration(final long number, final String group, final ActorRef<ReplicaCommand> replica) {
@@ -150,6 +152,11 @@ public final class ReplicaRegistry {
             content = now;
         }
 
+        /** Updates the sessions that operators see. */
+        public void showGuests(final Supplier<List<GuestView>> now) {
+            guests = now;
+        }
+
         /** The replica has failed. That is its status until another replica of its group starts. */
         public void fail(final String reason) {
             failures.put(status.group(), reason);
@@ -176,6 +183,7 @@ public final class ReplicaRegistry {
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
+    private final HostedSessions sessions = new HostedSessions();
     private final Keeping keeping = new Keeping();
     private final StateBudget budget;
 
@@ -213,6 +221,19 @@ public final class ReplicaRegistry {
                 .forEach((group, each) -> all.put(
                         group, new Inspection(each.status(), each.isDurable, each.content.get(), each.hasOnlyKeepers)));
         return List.copyOf(all.values());
+    }
+
+    /** The sessions of the clients that this node acts for. */
+    public HostedSessions sessions() {
+        return sessions;
+    }
+
+    /** The guests of each state that has any, by its group. */
+    public SortedMap<String, List<GuestView>> guests() {
+        final SortedMap<String, List<GuestView>> all = new TreeMap<>();
+        oldestByGroup().forEach((group, each) -> all.put(group, each.guests.get()));
+        all.values().removeIf(List::isEmpty);
+        return all;
     }
 
     /** Sends {@link Export}. The caller needs a timeout, since a replica may end before it reads that. */

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
@@ -28,6 +29,7 @@ final class FileLifeStore implements LifeStore {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean isWriting;
     private volatile boolean isFailing;
+    private volatile Optional<Census> census;
 
     /**
      * Reads the file if it exists.
@@ -39,6 +41,7 @@ final class FileLifeStore implements LifeStore {
         this.blocking = blocking;
         final LivesFile.Found found = file.read();
         lives.putAll(found.lives());
+        census = found.census();
         unlisted = found.condition() == FileCondition.DAMAGED ? LivesFile.UNREADABLE : Life.NONE;
         if (found.condition() == FileCondition.DAMAGED) {
             REPLICA.error("{} is damaged: this node assumes that each replicated state has had a life", file);
@@ -63,6 +66,19 @@ final class FileLifeStore implements LifeStore {
     }
 
     @Override
+    public Optional<Census> census() {
+        return census;
+    }
+
+    @Override
+    public void store(final Census taken) {
+        census = Optional.of(taken);
+        if (await(() -> {})) {
+            blocking.execute(this::writeWaiting);
+        }
+    }
+
+    @Override
     public boolean isFailing() {
         return isFailing;
     }
@@ -74,6 +90,10 @@ final class FileLifeStore implements LifeStore {
         } else {
             lives.put(group, life);
         }
+        return await(onStored);
+    }
+
+    private synchronized boolean await(final Runnable onStored) {
         waiting.add(onStored);
         final boolean wasIdle = !isWriting;
         isWriting = true;
@@ -97,7 +117,7 @@ final class FileLifeStore implements LifeStore {
 
     private void write() {
         try {
-            file.write(lives);
+            file.write(lives, census);
             if (isFailing) {
                 REPLICA.info("{} is up to date again", file);
             }

@@ -5,7 +5,12 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ClusterId;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Persists what a node must remember of its replicas of state machines: that a state existed (its life), and the last
@@ -30,6 +35,40 @@ public interface LifeStore {
         /** A life in a cluster without an identity. */
         public Life(final long number, final long ringSeq) {
             this(number, ringSeq, ClusterId.NONE);
+        }
+    }
+
+    /**
+     * The durable states that all nodes of a roster had together, at a time when they were on one ring. It is stored
+     * with the lives, so a node that has it has also kept its trace of each state that it has stored since.
+     *
+     * @param roster the number of that roster
+     * @param files the names of the files of those states
+     */
+    record Census(ClusterId cluster, long roster, SortedSet<String> files) {
+
+        public Census {
+            files = Collections.unmodifiableSortedSet(new TreeSet<>(files));
+        }
+
+        /** Whether it was taken among these nodes, of which none has been given up. */
+        public boolean isOf(final AgreedRoster now) {
+            return now.isSettled()
+                    && now.cluster().equals(cluster)
+                    && now.number() == roster
+                    && now.expectedVotes() >= now.votesOf(now.nodes());
+        }
+
+        /** Whether no node had the state of this group. */
+        public boolean lacks(final String group) {
+            return !files.contains(RecordFiles.nameOf(group));
+        }
+
+        /** After the state of this group was destroyed on all nodes. */
+        public Census without(final String group) {
+            final SortedSet<String> left = new TreeSet<>(files);
+            left.remove(RecordFiles.nameOf(group));
+            return new Census(cluster, roster, left);
         }
     }
 
@@ -59,4 +98,12 @@ public interface LifeStore {
     default boolean isFailing() {
         return false;
     }
+
+    /** The last census that was stored. Does not block. */
+    default Optional<Census> census() {
+        return Optional.empty();
+    }
+
+    /** Stores a census, without waiting for the disk. One that gets lost only makes new states wait for all nodes. */
+    default void store(final Census census) {}
 }

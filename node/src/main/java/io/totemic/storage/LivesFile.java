@@ -15,9 +15,14 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The file {@code lives_<node id>}, as text. Numbers are hexadecimal, and names of groups URL-encoded:
@@ -27,9 +32,11 @@ import java.util.regex.Pattern;
  * format 2 checksum CRC          of the file's name and the lines that follow
  * LIFE RING_SEQUENCE GROUP
  * cluster IDENTITY has GROUP
+ * census IDENTITY ROSTER !FILE/FILE
  * </pre>
  *
- * <p>Format 1 has no lines of four words, and its readers skip them.
+ * <p>Format 1 has no lines of four words, and its readers skip them. Readers without capability 39 skip the
+ * census, as a line about a group that they do not have, and drop it when they write the file.
  */
 @InternalApi
 public record LivesFile(StateFiles files, NodeId node) {
@@ -40,7 +47,8 @@ public record LivesFile(StateFiles files, NodeId node) {
     private static final String TITLE = "totemic lives 1\n";
 
     /** What was read; of a damaged file, the groups whose lines still look right, each {@link #UNREADABLE}. */
-    public record Found(FileCondition condition, SortedMap<String, LifeStore.Life> lives) {}
+    public record Found(
+            FileCondition condition, SortedMap<String, LifeStore.Life> lives, Optional<LifeStore.Census> census) {}
 
     /** The name of the file. */
     public String name() {
@@ -51,7 +59,7 @@ public record LivesFile(StateFiles files, NodeId node) {
     public Found read() {
         return files.read(name())
                 .map(bytes -> parseOrSalvage(new String(bytes, StandardCharsets.UTF_8)))
-                .orElse(new Found(FileCondition.ABSENT, new TreeMap<>()));
+                .orElse(new Found(FileCondition.ABSENT, new TreeMap<>(), Optional.empty()));
     }
 
     private Found parseOrSalvage(final String content) {
@@ -63,7 +71,7 @@ public record LivesFile(StateFiles files, NodeId node) {
                     .results()
                     .filter(line -> line.start() > 0)
                     .forEach(line -> lives.put(URLDecoder.decode(line.group(1), StandardCharsets.UTF_8), UNREADABLE));
-            return new Found(FileCondition.DAMAGED, lives);
+            return new Found(FileCondition.DAMAGED, lives, Optional.empty());
         }
     }
 
@@ -74,12 +82,18 @@ public record LivesFile(StateFiles files, NodeId node) {
         final String body = content.substring(content.indexOf('\n', TITLE.length()) + 1);
         final boolean isChecked = content.equals(withHeader(body));
         final TreeMap<String, LifeStore.Life> lives = new TreeMap<>();
+        Optional<LifeStore.Census> census = Optional.empty();
         for (final String line :
                 (isChecked ? body : content.substring(TITLE.length())).lines().toList()) {
             final String[] words = line.split(" ", -1);
             final String group = URLDecoder.decode(words[words.length - 1], StandardCharsets.UTF_8);
             if (words.length == 3) {
                 lives.put(group, new LifeStore.Life(number(words[0]), number(words[1])));
+            } else if (words.length == 4 && isChecked && words[0].equals("census") && group.startsWith("!")) {
+                final SortedSet<String> names =
+                        new TreeSet<>(List.of(group.substring(1).split("/", -1)));
+                names.remove("");
+                census = Optional.of(new LifeStore.Census(new ClusterId(number(words[1])), number(words[2]), names));
             } else if (words.length == 4 && isChecked) {
                 lives.computeIfPresent(
                         group,
@@ -89,15 +103,21 @@ public record LivesFile(StateFiles files, NodeId node) {
                 throw new IllegalArgumentException("not a life: " + line);
             }
         }
-        return new Found(isChecked ? FileCondition.INTACT : FileCondition.UNCHECKED, lives);
+        return new Found(isChecked ? FileCondition.INTACT : FileCondition.UNCHECKED, lives, census);
     }
 
     private static long number(final String word) {
         return Long.parseUnsignedLong(word, 16);
     }
 
-    /** Replaces the file. Not thread-safe. */
+    /** Replaces the file by one without a census. Not thread-safe. */
     public void write(final SortedMap<String, LifeStore.Life> lives) throws IOException {
+        write(lives, Optional.empty());
+    }
+
+    /** Replaces the file. Not thread-safe. */
+    public void write(final SortedMap<String, LifeStore.Life> lives, final Optional<LifeStore.Census> census)
+            throws IOException {
         final StringBuilder body = new StringBuilder();
         lives.forEach((name, life) -> {
             final String group = URLEncoder.encode(name, StandardCharsets.UTF_8);
@@ -106,6 +126,12 @@ public record LivesFile(StateFiles files, NodeId node) {
                 body.append("cluster " + life.cluster() + " has " + group + "\n");
             }
         });
+        census.ifPresent(
+                taken -> body.append("census " + taken.cluster() + " " + Long.toHexString(taken.roster()) + " !"
+                        + taken.files().stream()
+                                .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
+                                .collect(Collectors.joining("/"))
+                        + "\n"));
         files.write(name(), withHeader(body.toString()).getBytes(StandardCharsets.UTF_8));
     }
 

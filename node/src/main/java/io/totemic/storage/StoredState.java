@@ -95,7 +95,7 @@ public record StoredState(
                         executors,
                         () -> hasDurableState || !lives.all().isEmpty()),
                 lives,
-                new FilePromiseStore(FilePromiseStore.fileOf(files, self), executors));
+                new FilePromiseStore(files, self, executors));
     }
 
     /** Why this roster is not that of the configured cluster; empty if only the other nodes can tell. */
@@ -144,7 +144,8 @@ public record StoredState(
                 FileRingIdStore.fileOf(files, node),
                 FileExpectedVotesStore.fileOf(files),
                 FileKeyStore.fileOf(files),
-                FilePromiseStore.fileOf(files, node));
+                FilePromiseStore.fileOf(files, node),
+                FilePromiseStore.fileForClients(files, node));
     }
 
     /** Each file is replaced in one step by one that all builds read, so this may be interrupted anywhere. */

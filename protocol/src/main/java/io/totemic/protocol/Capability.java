@@ -136,7 +136,13 @@ public enum Capability {
      * Frames get shorter after losses and are repeated in pieces, so that they pass a congested path. A reload can turn
      * encryption on.
      */
-    BUSY_NETWORKS(38);
+    BUSY_NETWORKS(38),
+
+    /**
+     * The session of a client belongs to the states that it uses, and outlives its node. A leader can publish a value,
+     * and a majority can begin a durable state.
+     */
+    LASTING_SESSIONS(39);
 
     private final int number;
 

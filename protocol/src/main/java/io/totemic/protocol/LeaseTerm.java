@@ -33,7 +33,19 @@ public final class LeaseTerm {
      * @param atNs when all holders on those nodes have stopped
      * @param delayNs how long a holder needs to notice a loss and stop; 0 unless the ring watches for silence
      */
-    public record Takeover(long atNs, long delayNs) {}
+    public record Takeover(long atNs, long delayNs, ForClients forClients) {}
+
+    /**
+     * What the members of a ring have said about the leases of clients.
+     *
+     * @param leaseNs how long such a lease may be; 0 if it must end with the quorum lease of its node
+     * @param waitNs how much longer a lock table waits that begins anew
+     * @param areSessionsLasting whether all members have {@link Capability#LASTING_SESSIONS}
+     */
+    public record ForClients(long leaseNs, long waitNs, boolean areSessionsLasting) {
+
+        public static final ForClients NONE = new ForClients(0, 0, false);
+    }
 
     /** Receives what the token holder and the sync barrier report. */
     public interface TokenListener {

@@ -92,6 +92,12 @@ public final class QuorumLease {
         return term.value().basis().takeover();
     }
 
+    /** What the last primary ring has said about the leases of clients. */
+    @InternalApi
+    public LeaseTerm.ForClients forClients() {
+        return takeover().map(LeaseTerm.Takeover::forClients).orElse(LeaseTerm.ForClients.NONE);
+    }
+
     /** How long tokens give a lease for. That is less than the consensus timeout of every member. */
     @InternalApi
     public Duration tokenTerm() {

@@ -213,6 +213,17 @@ public enum RareBranch {
     /** A standby leaves the queue of a lock for a node that is planned before it. */
     STANDBY_LETS_ANOTHER_PASS,
 
+    // Sessions of clients
+
+    /** A round finds that the host of a session has not stayed. */
+    GUEST_LOSES_ITS_HOST,
+
+    /** A write of a client is answered from the memory of its session, because it was made before. */
+    GUEST_REPEATS_A_WRITE,
+
+    /** A session ends in a state because no node has attended it for its timeout. */
+    UNATTENDED_GUEST_ENDS,
+
     // Queues and topics
 
     /** A job is taken back because the node of its consumer was lost. */

@@ -81,7 +81,7 @@ class VoteQuorumActorTest {
             ExpectedVotesStore.NONE,
             RosterStore.NONE,
             new LeaseEnvironment(
-                    new LeaseSettings(SELF, 10, 12, 12, 2, 0, true),
+                    new LeaseSettings(SELF, 10, 12, 12, 2, 0, true, 0),
                     lease,
                     new StoredPromise(),
                     0,
@@ -92,6 +92,12 @@ class VoteQuorumActorTest {
                     new RingCalendar(() -> 0))));
 
     private static final class StoredPromise implements PromiseStore {
+
+        @Override
+        public PromiseStore forClients() {
+            return new StoredPromise();
+        }
+
         @Override
         public long load() {
             return 12;

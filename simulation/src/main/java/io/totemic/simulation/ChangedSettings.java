@@ -77,6 +77,7 @@ final class ChangedSettings {
                 node.groups(),
                 node.isFenced(),
                 node.links(),
-                node.silenceNs());
+                node.silenceNs(),
+                node.clientLeaseNs());
     }
 }

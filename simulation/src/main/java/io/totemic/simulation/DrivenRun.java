@@ -197,6 +197,11 @@ public final class DrivenRun {
         nodes.encrypt();
     }
 
+    /** From its next start on, the node has this {@code totemic.client_lease}. */
+    public void setClientLease(final NodeId node, final int leaseMs) {
+        nodes.setClientLease(node, leaseMs);
+    }
+
     /** Lets a reload turn encryption on. Call it before the first start. */
     public void allowEncryption() {
         nodes.allowEncryption();

@@ -11,6 +11,7 @@ import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.cpg.Cpg;
 import io.totemic.cpg.SendLine;
 import io.totemic.memory.Headroom;
+import io.totemic.node.InventoryGroup;
 import io.totemic.node.NodeFacade;
 import io.totemic.node.NodeGuardian;
 import io.totemic.node.NodeStarter;
@@ -97,6 +98,12 @@ final class NodeActors {
             own = null;
         }
         totemic = new NodeFacade(() -> self, doors, node.terminated(), applicationSide(), resources);
+        // Runs without durable states need not list any files.
+        final var unused = CompletableFuture.anyOf(
+                        resources.files().whenUsed().toCompletableFuture(),
+                        resources.registry().keeping().whenBegun().toCompletableFuture())
+                .thenRun(() -> InventoryGroup.attach(
+                        totemic, task -> system.scheduling().schedule(InventoryGroup.PATIENCE.toNanos(), task)));
         totemic.quorum()
                 .subscribe(machinery(
                         Behaviors.receive(VoteQuorum.VerdictChanged.class)

@@ -14,6 +14,7 @@ import io.totemic.quorum.lease.PromiseStore;
 import io.totemic.storage.Disk;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.StoredState;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -42,7 +43,11 @@ final class SimulatedDisk {
     private final SimulatedDirectory replicas;
     private long stored;
     private int storedVotes;
-    private long storedPromiseNs;
+
+    /** The longest promise, and the longest lease of a client. */
+    private final long[] storedPromisesNs = new long[2];
+
+    private Optional<LifeStore.Census> census = Optional.empty();
     private RosterRecord storedRoster;
     private final TreeMap<String, LifeStore.Life> lives = new TreeMap<>();
     private int losses;
@@ -75,7 +80,8 @@ final class SimulatedDisk {
         // A node without a file uses the time of day, in ms.
         stored = scheduling.nowNs() / 1_000_000;
         storedVotes = 0;
-        storedPromiseNs = 0;
+        Arrays.fill(storedPromisesNs, 0);
+        census = Optional.empty();
         lives.clear();
         replicas.lose();
         losses++;
@@ -189,16 +195,25 @@ final class SimulatedDisk {
 
         /** The file with the longest promise. */
         PromiseStore promises() {
+            return promisesIn(0);
+        }
+
+        private PromiseStore promisesIn(final int file) {
             return new PromiseStore() {
                 @Override
+                public PromiseStore forClients() {
+                    return promisesIn(1);
+                }
+
+                @Override
                 public long load() {
-                    return storedPromiseNs;
+                    return storedPromisesNs[file];
                 }
 
                 @Override
                 public void store(final long promiseNs, final Runnable onDone) {
                     execute(() -> {
-                        storedPromiseNs = promiseNs;
+                        storedPromisesNs[file] = promiseNs;
                         onDone.run();
                     });
                 }
@@ -242,6 +257,16 @@ final class SimulatedDisk {
         LifeStore lives() {
             return new LifeStore() {
                 private final TreeMap<String, Life> changed = new TreeMap<>();
+
+                @Override
+                public Optional<Census> census() {
+                    return census;
+                }
+
+                @Override
+                public void store(final Census taken) {
+                    census = Optional.of(taken);
+                }
 
                 @Override
                 public Life load(final String group) {

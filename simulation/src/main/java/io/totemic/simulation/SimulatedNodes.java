@@ -188,6 +188,10 @@ final class SimulatedNodes {
         places.values().forEach(place -> place.settings = place.settings.with(place.keys.protection()));
     }
 
+    void setClientLease(final NodeId node, final int leaseMs) {
+        place(node).settings = place(node).settings.withClientLease(leaseMs);
+    }
+
     /** A reload can turn encryption on, from the next start of each node on. */
     void allowEncryption() {
         places.values().forEach(place -> place.keys.allowEncryption());

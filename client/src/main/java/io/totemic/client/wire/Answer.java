@@ -7,6 +7,7 @@ package io.totemic.client.wire;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.totemic.annotation.InternalApi;
+import io.totemic.lock.Leader;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Reason;
 import io.totemic.map.data.Bytes;
@@ -31,6 +32,8 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.NotDone.class, name = "not-done"),
     @JsonSubTypes.Type(value = Answer.SessionOpened.class, name = "session-opened"),
     @JsonSubTypes.Type(value = Answer.SessionEnded.class, name = "session-ended"),
+    @JsonSubTypes.Type(value = Answer.Checked.class, name = "checked"),
+    @JsonSubTypes.Type(value = Answer.Leading.class, name = "leader"),
     @JsonSubTypes.Type(value = Answer.Status.class, name = "status"),
     @JsonSubTypes.Type(value = Answer.Lock.class, name = "lock"),
     @JsonSubTypes.Type(value = Answer.Entries.class, name = "entries"),
@@ -59,16 +62,59 @@ public interface Answer {
         }
     }
 
-    /** The version is the latest one that client and node both speak. A node of version 1 sends none. */
-    record SessionOpened(String session, long node, long timeoutMs, Integer version) implements Answer {}
+    /**
+     * A session was opened or resumed, and later calls name it by this text.
+     *
+     * @param version the latest one that client and node both speak. A node of version 1 sends none
+     * @param resumable true if the session outlives its node; otherwise null
+     */
+    record SessionOpened(String session, long node, long timeoutMs, Integer version, Boolean resumable)
+            implements Answer {}
 
-    /** Nothing was done, because this node does not know the session. */
-    record SessionEnded() implements Answer {}
+    /**
+     * Nothing was done, because this node does not know the session.
+     *
+     * @param explanation null if a lasting session may be resumed; otherwise why it has ended for good
+     */
+    record SessionEnded(String explanation) implements Answer {
 
-    /** The answer to a heartbeat. A gap in the numbers means that changes may have been missed. */
+        public static final SessionEnded HERE = new SessionEnded(null);
+    }
+
+    /** The states that are not open on this node, and those that are open but do not serve. */
+    record Checked(long node, List<StateName> absent, List<StateName> unserved) implements Answer {}
+
+    /** All fields are null if nobody leads. */
+    record Leading(String name, Place token, String value) implements Answer {
+
+        public static Leading of(final Optional<Leader> leader) {
+            return leader.map(one ->
+                            new Leading(one.name(), one.token(), one.value().orElse(null)))
+                    .orElse(new Leading(null, null, null));
+        }
+
+        public Optional<Leader> toLeader() {
+            return Optional.ofNullable(name).map(known -> new Leader(known, token, Optional.ofNullable(value)));
+        }
+    }
+
+    /**
+     * The answer to a heartbeat. A gap in the numbers means that changes may have been missed.
+     *
+     * @param unserved the states of a lasting session that do not serve on this node; null for none
+     * @param lost the states that no longer have anything of that session; null for none
+     */
     record Status(
-            long number, boolean serving, boolean leaving, List<Lock> locks, List<Changed> changes, List<Quiet> quiet)
+            long number,
+            boolean serving,
+            boolean leaving,
+            List<Lock> locks,
+            List<Changed> changes,
+            List<Quiet> quiet,
+            List<StateName> unserved,
+            List<StateName> lost)
             implements Answer {
+
         public Status {
             quiet = Objects.requireNonNullElse(quiet, List.of());
         }

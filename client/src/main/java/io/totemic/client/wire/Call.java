@@ -21,20 +21,28 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** What a client asks of its node. {@code openapi.json} explains the fields; those that were left out are null. */
 @InternalApi
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "call")
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Call.OpenSession.class, name = "open-session"),
+    @JsonSubTypes.Type(value = Call.CheckStates.class, name = "check-states"),
+    @JsonSubTypes.Type(value = Call.ResumeSession.class, name = "resume-session"),
+    @JsonSubTypes.Type(value = Call.Attach.class, name = "attach"),
     @JsonSubTypes.Type(value = Call.Heartbeat.class, name = "heartbeat"),
     @JsonSubTypes.Type(value = Call.CloseSession.class, name = "close-session"),
     @JsonSubTypes.Type(value = Call.Acquire.class, name = "acquire"),
     @JsonSubTypes.Type(value = Call.Release.class, name = "release"),
     @JsonSubTypes.Type(value = Call.Downgrade.class, name = "downgrade"),
+    @JsonSubTypes.Type(value = Call.PublishValue.class, name = "publish-value"),
+    @JsonSubTypes.Type(value = Call.GetLeader.class, name = "get-leader"),
     @JsonSubTypes.Type(value = Call.Get.class, name = "get"),
     @JsonSubTypes.Type(value = Call.Count.class, name = "count"),
     @JsonSubTypes.Type(value = Call.Scan.class, name = "scan"),
@@ -64,7 +72,10 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs a new version, and must be null unless it is used.
      */
-    int VERSION = 3;
+    int VERSION = 4;
+
+    /** The first version with sessions that outlive their node, and with all that belongs to them. */
+    int LASTING_VERSION = 4;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -73,6 +84,37 @@ public sealed interface Call {
 
     /** What the token must allow; empty if the call concerns only its session, and what that already has. */
     Optional<Access> access();
+
+    /** The state to which a lasting session must be attached for this call; empty if it needs none. */
+    default Optional<StateName> attachesTo() {
+        return Optional.empty();
+    }
+
+    /**
+     * Lets a lasting session repeat a write on any node.
+     *
+     * @param number greater than those of the session's earlier writes to the same state
+     * @param underLock whether the write must not be made once a lock of the session may have passed on
+     */
+    record Once(long number, boolean underLock) {
+        public Once {
+            Limits.require(number >= 1 && number <= Limits.NUMBER_MAX, "number must be 1.." + Limits.NUMBER_MAX);
+        }
+    }
+
+    /** A write that can carry a number. */
+    sealed interface Numbered extends ToState {
+
+        /** Null if it has no number. */
+        Once once();
+
+        Numbered with(Once once);
+
+        @Override
+        default Optional<StateName> attachesTo() {
+            return Optional.of(state());
+        }
+    }
 
     /** Reading or writing the state or the lock of this name. */
     record Access(boolean isWrite, String name) {}
@@ -194,10 +236,22 @@ public sealed interface Call {
         }
     }
 
-    /** The version is the latest one that the client speaks; null to take that of the node. */
-    record OpenSession(Integer version) implements Call {
+    /**
+     * With a timeout, the client asks for a session that outlives its node.
+     *
+     * @param version the latest one that the client speaks; null to take that of the node
+     */
+    record OpenSession(Integer version, String name, Long timeoutMs) implements Call {
         public OpenSession {
             Limits.require(version == null || version >= 1, "version must be 1 or more");
+            Limits.require(name == null || timeoutMs != null, "a name needs timeoutMs");
+            Optional.ofNullable(name).ifPresent(Limits::checkedName);
+            Optional.ofNullable(timeoutMs).map(Duration::ofMillis).ifPresent(Limits::checkedSessionTimeout);
+        }
+
+        /** For a session that ends with its node. */
+        public OpenSession(final Integer version) {
+            this(version, null, null);
         }
 
         @Override
@@ -206,9 +260,122 @@ public sealed interface Call {
         }
     }
 
+    /** Asks whether the node would take a session, and which of these states it does not serve. Changes nothing. */
+    record CheckStates(List<StateName> states) implements Call {
+        public CheckStates {
+            states = Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
+        }
+
+        /** The status routes show the same to anybody. */
+        @Override
+        public Optional<Access> access() {
+            return Optional.empty();
+        }
+    }
+
+    /** Brings a lasting session to this node, with all that its client still wants. No epoch may be sent twice. */
+    record ResumeSession(
+            String session,
+            long epoch,
+            String name,
+            List<StateName> states,
+            List<KeptLock> locks,
+            List<KeptConsumer> consumers)
+            implements Call {
+        public ResumeSession {
+            Limits.require(session != null, "session is missing");
+            Limits.require(epoch >= 2, "epoch must be 2 at the first move, and grow with each attempt");
+            Optional.ofNullable(name).ifPresent(Limits::checkedName);
+            states = Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
+            locks = Limits.checkedList(locks, "locks", Limits.LOCKS_IN_SESSION_MAX);
+            consumers = Limits.checkedList(consumers, "consumers", Limits.CONSUMERS_IN_SESSION_MAX);
+            Limits.require(
+                    Set.copyOf(states)
+                            .containsAll(Stream.concat(
+                                            locks.stream().map(lock -> lock.toCall(session)
+                                                    .table()),
+                                            consumers.stream().map(consumer -> consumer.toCall(session)
+                                                    .state()))
+                                    .toList()),
+                    "states must name the state of each lock and consumer");
+        }
+
+        /** The node checks each of the names that the call brings along. */
+        @Override
+        public Optional<Access> access() {
+            return Optional.empty();
+        }
+    }
+
+    /** A request that has the fields of its {@link Acquire}. With {@code held}, an earlier node has granted it. */
+    record KeptLock(long id, String key, String election, boolean shared, Long timeoutMs, boolean held) {
+        public KeptLock {
+            Limits.checkId(id, "id");
+        }
+
+        public Acquire toCall(final String session) {
+            return new Acquire(session, id, key, election, shared, held ? null : timeoutMs, 0L);
+        }
+    }
+
+    /**
+     * A consumer that has the fields of its {@link Consume}, the {@code last} of its news, and the jobs it has not
+     * ended.
+     */
+    record KeptConsumer(
+            String queue, long consumer, Integer slots, RetryPolicy redelivery, long after, List<KeptJob> jobs) {
+        public KeptConsumer {
+            Limits.require(queue != null, "queue is missing");
+            Limits.checkId(consumer, "consumer");
+            Limits.checkId(after, "after");
+            jobs = Limits.checkedList(jobs, "jobs", 2 * QueueStore.SLOTS_MAX);
+            Limits.require(jobs.stream().allMatch(job -> job.number <= after), "no job can have a number beyond after");
+        }
+
+        public Consume toCall(final String session) {
+            return new Consume(queue, false, null, session, consumer, slots, redelivery);
+        }
+    }
+
+    record KeptJob(long number, String id, Place token) {
+        public KeptJob {
+            Limits.require(id != null && token != null, "a job needs its id and its token");
+        }
+    }
+
+    /** Makes a lasting session known to a state. Repeating it is harmless, and may let the state forget answers. */
+    record Attach(String session, StateName state, boolean create, Long timeoutMs, Long answeredBelow)
+            implements ToState {
+        public Attach {
+            Limits.require(session != null && state != null, "name a session and a state");
+            Limits.require(
+                    answeredBelow == null || (answeredBelow >= 0 && answeredBelow <= Limits.NUMBER_MAX),
+                    "answeredBelow is no number of a write");
+        }
+
+        @Override
+        public boolean mayChange() {
+            return false;
+        }
+
+        @Override
+        public Optional<Access> access() {
+            return state.toUse();
+        }
+    }
+
     record Heartbeat(String session, long waitMs) implements OfSession {}
 
-    record CloseSession(String session) implements OfSession {}
+    /** Any node closes a lasting session in the states that the call names. */
+    record CloseSession(String session, List<StateName> states) implements OfSession {
+        public CloseSession {
+            states = states == null ? null : Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
+        }
+
+        public CloseSession(final String session) {
+            this(session, null);
+        }
+    }
 
     /** Names either the key of a lock or an election. Repeating it with the same id asks what became of it. */
     record Acquire(String session, long id, String key, String election, boolean shared, Long timeoutMs, Long waitMs)
@@ -229,6 +396,15 @@ public sealed interface Call {
             return "".equals(election) ? 2 : 1;
         }
 
+        public StateName table() {
+            return election == null ? StateName.LOCKS : new StateName(Candidate.ELECTIONS, election);
+        }
+
+        @Override
+        public Optional<StateName> attachesTo() {
+            return Optional.of(table());
+        }
+
         /** A shared lock keeps others waiting too. */
         @Override
         public Optional<Access> access() {
@@ -239,6 +415,36 @@ public sealed interface Call {
     record Release(String session, long id) implements OfSession {}
 
     record Downgrade(String session, long id) implements OfSession {}
+
+    /** Shows a value to all who ask for the leader, for as long as the request with this id leads. */
+    record PublishValue(String session, long id, String value) implements OfSession {
+        public PublishValue {
+            Limits.require(value != null, "value is missing");
+            Candidate.checked(value);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return LASTING_VERSION;
+        }
+    }
+
+    record GetLeader(String election) implements Named {
+        @Override
+        public StateName state() {
+            return new StateName(Candidate.ELECTIONS, election);
+        }
+
+        @Override
+        public Optional<Access> access() {
+            return Optional.of(new Access(false, election));
+        }
+
+        @Override
+        public int sinceVersion() {
+            return LASTING_VERSION;
+        }
+    }
 
     record Get(String map, boolean create, Long timeoutMs, EncodedKey key) implements ToMap {
         public Get {
@@ -276,8 +482,9 @@ public sealed interface Call {
             List<Edit> changes,
             boolean returnFormer,
             boolean allSpellings,
-            FenceField fence)
-            implements ToMap {
+            FenceField fence,
+            Once once)
+            implements ToMap, Numbered {
         public Write {
             Limits.require(
                     changes != null && changes.stream().allMatch(Objects::nonNull),
@@ -285,6 +492,24 @@ public sealed interface Call {
             Limits.require(
                     session != null || changes.stream().noneMatch(Edit::ephemeral),
                     "an ephemeral entry needs a session");
+        }
+
+        /** Without a number. */
+        public Write(
+                final String map,
+                final boolean create,
+                final Long timeoutMs,
+                final String session,
+                final List<Edit> changes,
+                final boolean returnFormer,
+                final boolean allSpellings,
+                final FenceField fence) {
+            this(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, null);
+        }
+
+        @Override
+        public Write with(final Once number) {
+            return new Write(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, number);
         }
 
         @Override
@@ -331,11 +556,27 @@ public sealed interface Call {
 
     record Unwatch(String session, long id) implements OfSession {}
 
-    record Publish(String topic, boolean create, Long timeoutMs, String session, String key, Bytes value)
-            implements ToTopic {
+    record Publish(String topic, boolean create, Long timeoutMs, String session, String key, Bytes value, Once once)
+            implements ToTopic, Numbered {
         public Publish {
             key = Limits.checkedEventKey(key);
             Limits.require(value != null, "value is missing");
+        }
+
+        /** Without a number. */
+        public Publish(
+                final String topic,
+                final boolean create,
+                final Long timeoutMs,
+                final String session,
+                final String key,
+                final Bytes value) {
+            this(topic, create, timeoutMs, session, key, value, null);
+        }
+
+        @Override
+        public Publish with(final Once number) {
+            return new Publish(topic, create, timeoutMs, session, key, value, number);
         }
     }
 
@@ -375,10 +616,30 @@ public sealed interface Call {
             Bytes value,
             int delaySeconds,
             Long atMs,
-            String schedule)
-            implements ToQueue {
+            String schedule,
+            Once once)
+            implements ToQueue, Numbered {
         public PutJob {
             final var unused = new NewJob(id, value, delaySeconds, atMs, schedule);
+        }
+
+        /** Without a number. */
+        public PutJob(
+                final String queue,
+                final boolean create,
+                final Long timeoutMs,
+                final String session,
+                final String id,
+                final Bytes value,
+                final int delaySeconds,
+                final Long atMs,
+                final String schedule) {
+            this(queue, create, timeoutMs, session, id, value, delaySeconds, atMs, schedule, null);
+        }
+
+        @Override
+        public PutJob with(final Once number) {
+            return new PutJob(queue, create, timeoutMs, session, id, value, delaySeconds, atMs, schedule, number);
         }
 
         public NewJob toJob() {
@@ -386,15 +647,39 @@ public sealed interface Call {
         }
     }
 
-    record CancelJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
+    record CancelJob(String queue, boolean create, Long timeoutMs, String session, String id, Once once)
+            implements ToQueue, Numbered {
         public CancelJob {
             Limits.require(id != null, "id is missing");
         }
+
+        /** Without a number. */
+        public CancelJob(
+                final String queue, final boolean create, final Long timeoutMs, final String session, final String id) {
+            this(queue, create, timeoutMs, session, id, null);
+        }
+
+        @Override
+        public CancelJob with(final Once number) {
+            return new CancelJob(queue, create, timeoutMs, session, id, number);
+        }
     }
 
-    record RetryJob(String queue, boolean create, Long timeoutMs, String session, String id) implements ToQueue {
+    record RetryJob(String queue, boolean create, Long timeoutMs, String session, String id, Once once)
+            implements ToQueue, Numbered {
         public RetryJob {
             Limits.require(id != null, "id is missing");
+        }
+
+        /** Without a number. */
+        public RetryJob(
+                final String queue, final boolean create, final Long timeoutMs, final String session, final String id) {
+            this(queue, create, timeoutMs, session, id, null);
+        }
+
+        @Override
+        public RetryJob with(final Once number) {
+            return new RetryJob(queue, create, timeoutMs, session, id, number);
         }
     }
 
@@ -418,6 +703,11 @@ public sealed interface Call {
                     slots != null && slots >= 0 && slots <= QueueStore.SLOTS_MAX,
                     "slots must be 0.." + QueueStore.SLOTS_MAX);
             redelivery = Objects.requireNonNullElse(redelivery, RetryPolicy.DEFAULT);
+        }
+
+        @Override
+        public Optional<StateName> attachesTo() {
+            return Optional.of(state());
         }
     }
 

@@ -5,13 +5,18 @@
 package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /** The network, clock and threads of a client. The simulator has its own. Safe from any thread. */
 @InternalApi
 public interface Transport {
+    /** Names the only node that may take a request. */
+    String NODE_HEADER = "Totemic-Node";
+
     /** What became of a batch. */
     sealed interface Response {}
 
@@ -42,6 +47,12 @@ public interface Transport {
     interface Line {
         /** See {@link Transport#send}. */
         Runnable send(List<Call> calls, Consumer<Response> onResponse);
+
+        /** Later batches must reach this node, even if a load balancer stands before it. Needs version 4. */
+        default void pinTo(final long node) {}
+
+        /** No more batches follow, except for a last word. */
+        default void abandon() {}
     }
 
     /** All batches on this line reach the same node, even if the name of the server stands for several. */
@@ -52,6 +63,11 @@ public interface Transport {
     /** The most nodes that the name of one server is known to stand for. New lines go to each of them in turn. */
     default int nodesOfAServerMax() {
         return 1;
+    }
+
+    /** A random time below this one, so that clients do not act in step. */
+    default Duration jitter(final Duration bound) {
+        return Duration.ofNanos(ThreadLocalRandom.current().nextLong(bound.toNanos()));
     }
 
     /** A monotonic clock. */

@@ -82,6 +82,11 @@ public final class WireJson {
         add(forms, Bytes.class, DataForms::readValue, (value, out) -> DataForms.writeValue(value, out, isReadable));
         add(forms, EncodedKey.class, DataForms::readKey, (key, out) -> DataForms.writeKey(key, out, isReadable));
         add(forms, Place.class, DataForms::readPlace, (place, out) -> out.writeString(place.toSortableString()));
+        add(
+                forms,
+                StateName.class,
+                in -> StateName.parse(in.getValueAsString("")),
+                (state, out) -> out.writeString(state.path()));
         final JsonFactory json = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)

@@ -144,7 +144,10 @@ public final class LockCommand implements Callable<Integer> {
                 return fail(LOST, "lock " + name + " was lost, and a process of the command cannot be killed");
             }
             lock.close();
-            return status.orElseGet(() -> fail(LOST, "lock " + name + " was lost, so the command was stopped"));
+            return status.orElseGet(() -> fail(
+                    LOST,
+                    "lock " + name + " was lost, so the command was stopped"
+                            + lock.trouble().map(why -> ": " + why).orElse("")));
         } finally {
             guard.end();
         }

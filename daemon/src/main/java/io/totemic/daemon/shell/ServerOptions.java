@@ -12,6 +12,7 @@ import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -48,6 +49,21 @@ final class ServerOptions {
             description = "How long to try while no server serves; by default ${DEFAULT-VALUE}.")
     private Duration timeout;
 
+    @Option(
+            names = "--name",
+            paramLabel = "TEXT",
+            defaultValue = "${env:TOTEMIC_CLIENT_NAME}",
+            description = "What operators see; by default $TOTEMIC_CLIENT_NAME, else host and process id.")
+    private String name;
+
+    @Option(
+            names = "--session-timeout",
+            paramLabel = "TIME",
+            defaultValue = "${env:TOTEMIC_SESSION_TIMEOUT:-10s}",
+            converter = DurationConverter.class,
+            description = "How long others wait if this host fails; by default $TOTEMIC_SESSION_TIMEOUT, else 10s.")
+    private Duration sessionTimeout;
+
     /** Throws {@code IllegalArgumentException} if an argument of the command cannot be used. */
     ClientBuilder builder(final CommandLine command) {
         // Otherwise the same name would mean one lock under cron and another one in a terminal.
@@ -64,8 +80,11 @@ final class ServerOptions {
         final String[] urls = Stream.of(servers.split(","))
                 .map(server -> server.contains("://") ? server : "http://" + server.strip())
                 .toArray(String[]::new);
-        final ClientBuilder builder =
-                TotemicClient.builder(urls).tokenFile(tokenFile).timeout(timeout);
+        final ClientBuilder builder = TotemicClient.builder(urls)
+                .tokenFile(tokenFile)
+                .timeout(timeout)
+                .sessionTimeout(sessionTimeout);
+        Optional.ofNullable(name).ifPresent(builder::name);
         return authorities == null ? builder : builder.caFile(authorities);
     }
 }

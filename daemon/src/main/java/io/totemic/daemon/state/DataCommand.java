@@ -68,7 +68,7 @@ public final class DataCommand {
         return print(node, printer, "replicas", "", "name kind isDurable entries size isServing counts reason");
     }
 
-    @Command(name = "locks", description = "List the locks in use, with the nodes that hold them and wait.")
+    @Command(name = "locks", description = "List the locks in use, with those who hold them and wait.")
     int locks(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
         return print(node, printer, "locks", "", "table key mode holders waiters token isCurrent since");
     }
@@ -76,6 +76,26 @@ public final class DataCommand {
     @Command(name = "leaders", description = "List the leaders of elections and singletons.")
     int leaders(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
         return print(node, printer, "leaders", "", "name kind leader candidates token isCurrent since");
+    }
+
+    @Command(name = "sessions", description = "List the clients, with their nodes and what they hold.")
+    int sessions(@Mixin final NodeClient node, @Mixin final ListPrinter printer) {
+        return print(
+                node,
+                printer,
+                "sessions",
+                "",
+                "id name node standing address age heartbeat holds waits leads consumers");
+    }
+
+    @Command(name = "end-session", description = "End the session of a client, so that all it holds passes on.")
+    int endSession(
+            @Mixin final NodeClient node,
+            @Parameters(paramLabel = "ID", description = "As sessions shows it.") final String id) {
+        return run(() -> {
+            node.send("POST", "end-session?id=" + encode(id)).close();
+            out().println("Session " + id + " gets no more leases. What it holds passes on within its timeout.");
+        });
     }
 
     @Command(name = "entries", description = "List the entries of a map.")

@@ -8,11 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.budget.Fill;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,11 +39,14 @@ final class ForPeople {
         final ObjectNode row = item.deepCopy();
         for (final String field : List.of("holders", "waiters", "candidates", "active", "standby")) {
             final ArrayNode nodes = row.putArray(field);
-            item.path(field).forEach(node -> nodes.add(nameOf(node)));
+            final JsonNode clients = item.path(field.replaceFirst("s$", "") + "Clients");
+            item.path(field).forEach(node -> nodes.add(nameOf(node, clients.path(nodes.size()))));
         }
-        for (final String field : List.of("leader", "holder")) {
-            row.put(field, item.hasNonNull(field) ? nameOf(item.get(field)) : "");
-        }
+        row.put("leader", nameOf(item.path("leader"), item.path("leaderClient")));
+        row.put("holder", nameOf(item.path("holder"), item.path("client")));
+        row.put("node", nameOf(item.path("node")));
+        row.put("age", spanOf(item.path("ageMs")));
+        row.put("heartbeat", spanOf(item.path("heartbeatAgeMs")));
         row.put("since", timeOf(item.path("sinceMs")));
         row.put("due", timeOf(item.path("dueMs")));
         final ArrayNode counts = row.putArray("counts");
@@ -63,7 +68,25 @@ final class ForPeople {
         return ms.isNumber() ? TIME.format(Instant.ofEpochMilli(ms.asLong()).atZone(ZoneId.systemDefault())) : "";
     }
 
+    private static String spanOf(final JsonNode ms) {
+        return ms.isNumber()
+                ? Duration.ofMillis(ms.asLong())
+                        .withNanos(0)
+                        .toString()
+                        .substring(2)
+                        .toLowerCase(Locale.ROOT)
+                : "";
+    }
+
+    /** The client for which the node acts, or else the node. */
+    private String nameOf(final JsonNode node, final JsonNode client) {
+        return client.isTextual() ? client.asText() : nameOf(node);
+    }
+
     private String nameOf(final JsonNode node) {
+        if (!node.isNumber()) {
+            return "";
+        }
         final String name = names.getOrDefault(node.asLong(), "");
         return name.isEmpty() ? node.asText() : name;
     }

@@ -39,4 +39,5 @@ public record MetricSources(
         List<SickNode> sickNodes,
         BudgetUse budget,
         List<StateUse> states,
-        Map<String, Map<String, Long>> counts) {}
+        Map<String, Map<String, Long>> counts,
+        List<ClientUse> clients) {}

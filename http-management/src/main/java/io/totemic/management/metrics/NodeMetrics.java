@@ -53,6 +53,7 @@ public final class NodeMetrics {
         StateMetrics.addTo(metrics.families, sources.budget(), sources.states());
         StateMetrics.addCountsTo(metrics.families, sources.counts());
         metrics.clients();
+        ClientMetrics.addTo(metrics.families, sources.clients());
         metrics.nextStart();
         return metrics.families.all();
     }

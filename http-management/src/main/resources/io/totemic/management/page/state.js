@@ -1,4 +1,4 @@
-// The replicas, locks, leaders and roles of the application, a page at a time.
+// The replicas, locks, leaders, roles and clients of the application, a page at a time.
 
 import {byId, html} from "./dom.js";
 import {drawBudget, fill} from "./fill.js";
@@ -10,8 +10,11 @@ const ROWS = 20;
 /** The names of the nodes by their ids. */
 let names = new Map();
 
-const nodes = (ids) => (ids.length === 0 ? "nobody" : ids.map((id) => names.get(id) || `node ${id}`).join(", "));
-const holders = (item, ids) => nodes(ids) + (item.isCurrent ? "" : " (last known)");
+const nodeName = (id) => names.get(id) || `node ${id}`;
+/** Where a node acts for a client, the name of that client stands at the same index. */
+const nodes = (ids, clients = []) =>
+  ids.length === 0 ? "nobody" : ids.map((id, index) => clients[index] ?? nodeName(id)).join(", ");
+const holders = (item, ids, clients) => nodes(ids, clients) + (item.isCurrent ? "" : " (last known)");
 const since = (item) => (item.sinceMs === null ? null : at(item.sinceMs));
 const serves = (replica) => (replica.hasOnlyKeepers ? "serves; only keepers have it open" : "serves");
 const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`);
@@ -70,7 +73,8 @@ class PagedTable {
     if (page === null || before !== this.#cursors) {
       return;
     }
-    const content = JSON.stringify([page, [...names]]);
+    // The ages of sessions are not shown, and drawing anew would end a selection of text.
+    const content = JSON.stringify([page, [...names]], (key, value) => (/ageMs$/i.test(key) ? 0 : value));
     this.#cursors = cursors;
     this.#page = page;
     this.back.hidden = cursors.length === 1;
@@ -107,11 +111,11 @@ const leaders = new PagedTable("leaders", "", "Leaders", {
     html(
       "span",
       {},
-      holders(election, election.leader === null ? [] : [election.leader]),
+      holders(election, election.leader === null ? [] : [election.leader], [election.leaderClient]),
       ...(election.reason === "" ? [] : ["; ", waits(election.reason)]),
     ),
   Since: since,
-  "Next in line": (election) => nodes(election.candidates),
+  "Next in line": (election) => nodes(election.candidates, election.candidateClients),
 });
 const roles = new PagedTable("roles", "", "Roles", {
   Workload: (role) => role.workload,
@@ -122,9 +126,23 @@ const roles = new PagedTable("roles", "", "Roles", {
 const locks = new PagedTable("locks", "", "Locks", {
   Key: (lock) => lock.key || lock.table,
   Table: (lock) => (lock.key === "" ? null : tableName(lock.table)),
-  "Held by": (lock) => holders(lock, lock.holders) + (lock.mode === "shared" ? ", shared" : ""),
+  "Held by": (lock) => holders(lock, lock.holders, lock.holderClients) + (lock.mode === "shared" ? ", shared" : ""),
   Since: since,
-  Waiting: (lock) => nodes(lock.waiters),
+  Waiting: (lock) => nodes(lock.waiters, lock.waiterClients),
+});
+const STANDINGS = {orphan: "has lost", ending: "was ended by an operator, on"};
+const sessions = new PagedTable("sessions", "", "Clients", {
+  Name: (client) => client.name ?? "unnamed",
+  Node: ({node, standing}) =>
+    standing in STANDINGS
+      ? html("span", {class: "attention"}, `${STANDINGS[standing]} ${nodeName(node)}`)
+      : nodeName(node),
+  Address: (client) => client.address,
+  Holds: (client) => String(client.holds),
+  Waits: (client) => String(client.waits),
+  Leads: (client) => client.leads.join(", ") || null,
+  Consumers: (client) => String(client.consumers),
+  Session: (client) => client.id,
 });
 const budget = html("p", {id: "budget", class: "budget"});
 replicas.section.firstChild.after(budget);
@@ -132,5 +150,5 @@ replicas.section.firstChild.after(budget);
 export function drawState({status}) {
   names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
   drawBudget(budget, "All state together", status, "state");
-  [replicas, leaders, roles, locks].forEach((table) => table.refresh());
+  [replicas, leaders, roles, locks, sessions].forEach((table) => table.refresh());
 }

@@ -211,6 +211,20 @@ final class DeployedMetricsTest {
                 List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
                 new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
                 List.of(new StateUse("orders", "the map orders", Footprint.NONE, 0)),
-                Map.of("totemic.queue/mails", Map.of("dead", 1L, "consumers", 2L))));
+                Map.of("totemic.queue/mails", Map.of("dead", 1L, "consumers", 2L)),
+                List.of(new ClientUse(
+                        "0a",
+                        "web-3/4711",
+                        1,
+                        ClientUse.ATTACHED,
+                        10_000,
+                        List.of(),
+                        1,
+                        1,
+                        List.of("scheduler"),
+                        1,
+                        "127.0.0.1",
+                        1L,
+                        1L))));
     }
 }

@@ -31,6 +31,8 @@ final class ConfiguredClient {
         apply("token", properties.token(), builder::token);
         apply("ca-file", properties.caFile(), file -> builder.caFile(Path.of(file)));
         apply("timeout", properties.timeout(), builder::timeout);
+        apply("client-name", properties.clientName(), builder::name);
+        apply("session-timeout", properties.sessionTimeout(), builder::sessionTimeout);
         return builder.connect();
     }
 

@@ -49,7 +49,9 @@ final class PropertyNames {
                     "token-file",
                     "token",
                     "ca-file",
-                    "timeout")
+                    "timeout",
+                    "client-name",
+                    "session-timeout")
             .map(name -> "totemic." + name)
             .toList();
 
@@ -58,7 +60,8 @@ final class PropertyNames {
     private static final String BESIDE_OWN_NODE = " is not applied by the starter, because the application has an"
             + " EmbeddedNode of its own. To keep the properties, use a NodeBuilderCustomizer instead";
 
-    private static final Pattern OF_CLIENT = Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout)");
+    private static final Pattern OF_CLIENT =
+            Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout|clientname|sessiontimeout)");
 
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
 

@@ -38,6 +38,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param token The token itself, instead of a file.
  * @param caFile Certificates that this client trusts, as PEM; by default those of the JDK.
  * @param timeout How long the start of this client and each of its calls to a map keep trying; 30 s by default.
+ * @param clientName The name under which operators see this client; by default its host and process id.
+ * @param sessionTimeout How long this client keeps what it holds while it reaches no node; 10 s by default.
  */
 @ConfigurationProperties(prefix = "totemic", ignoreUnknownFields = false)
 public record TotemicProperties(
@@ -61,10 +63,61 @@ public record TotemicProperties(
         String tokenFile,
         String token,
         String caFile,
-        @DurationUnit(ChronoUnit.SECONDS) Duration timeout) {
+        @DurationUnit(ChronoUnit.SECONDS) Duration timeout,
+        String clientName,
+        @DurationUnit(ChronoUnit.SECONDS) Duration sessionTimeout) {
 
     @ConstructorBinding
     public TotemicProperties {}
+
+    /** With the default name and session timeout for a client. */
+    public TotemicProperties(
+            final boolean enabled,
+            final boolean alone,
+            final String name,
+            final List<String> peers,
+            final String self,
+            final Integer nodeId,
+            final Dns dns,
+            final String keyFile,
+            final String key,
+            final boolean unencrypted,
+            final Integer udpPort,
+            final String stateDirectory,
+            final Http http,
+            final Map<String, String> cluster,
+            final Map<String, String> settings,
+            final Https https,
+            final List<String> servers,
+            final String tokenFile,
+            final String token,
+            final String caFile,
+            final Duration timeout) {
+        this(
+                enabled,
+                alone,
+                name,
+                peers,
+                self,
+                nodeId,
+                dns,
+                keyFile,
+                key,
+                unencrypted,
+                udpPort,
+                stateDirectory,
+                http,
+                cluster,
+                settings,
+                https,
+                servers,
+                tokenFile,
+                token,
+                caFile,
+                timeout,
+                null,
+                null);
+    }
 
     /** The properties of a node without HTTPS. */
     public TotemicProperties(

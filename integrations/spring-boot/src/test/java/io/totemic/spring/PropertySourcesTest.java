@@ -89,6 +89,8 @@ final class PropertySourcesTest {
                         "1",
                         "1",
                         "1",
+                        Duration.ofSeconds(1),
+                        "1",
                         Duration.ofSeconds(1)));
     }
 

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 
-/** The file {@code promise_<node id>} in the state directory: a {@link CheckedFile} with a time in ns, u64. */
+/**
+ * The files {@code promise_<node id>} and {@code client_lease_<node id>} in the state directory. Each is a
+ * {@link CheckedFile} with a time in ns, u64.
+ */
 public final class FilePromiseStore implements PromiseStore {
 
     private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
@@ -25,10 +28,27 @@ public final class FilePromiseStore implements PromiseStore {
     private final CheckedFile file;
     private final RepeatedWrite writes;
 
-    /** A store in this file. */
-    public FilePromiseStore(final CheckedFile file, final WriteExecutors executors) {
+    private final PromiseStore forClients;
+
+    /** The store of this node. */
+    public FilePromiseStore(final StateFiles files, final NodeId node, final WriteExecutors executors) {
+        this(fileOf(files, node), new FilePromiseStore(fileForClients(files, node), null, executors), executors);
+    }
+
+    private FilePromiseStore(final CheckedFile file, final PromiseStore forClients, final WriteExecutors executors) {
         this.file = file;
+        this.forClients = forClients == null ? this : forClients;
         writes = new RepeatedWrite(file.toString(), executors, QUORUM);
+    }
+
+    /** The file that only a keeper writes. */
+    public static CheckedFile fileForClients(final StateFiles files, final NodeId node) {
+        return new CheckedFile(files, "client_lease_" + node, Long.BYTES);
+    }
+
+    @Override
+    public PromiseStore forClients() {
+        return forClients;
     }
 
     /** The file of this node. */

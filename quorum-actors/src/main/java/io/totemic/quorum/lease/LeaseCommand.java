@@ -21,4 +21,7 @@ public sealed interface LeaseCommand extends ProtocolMessage {
 
     /** The longest promise is on disk. */
     record Stored() implements LeaseCommand {}
+
+    /** The longest lease of a client is on disk. */
+    record ClientLeaseStored() implements LeaseCommand {}
 }

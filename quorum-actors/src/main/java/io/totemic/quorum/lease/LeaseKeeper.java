@@ -57,7 +57,12 @@ public final class LeaseKeeper {
         this.time = time;
         this.self = self;
         term = environment.term();
-        lease = new Lease(environment.settings(), environment.store().load(), environment.lifeOf(), time.nowNs());
+        lease = new Lease(
+                environment.settings(),
+                environment.store().load(),
+                environment.store().forClients().load(),
+                environment.lifeOf(),
+                time.nowNs());
         detector = new FailureDetector(environment.settings().self(), environment.lifeOf());
         pulses = new Pulses(environment.life(), lease, detector);
         term.listen(new TokenTimes());
@@ -98,6 +103,8 @@ public final class LeaseKeeper {
         if (command instanceof LeaseCommand.SettingsChanged changed) {
             announcement = changed.announcement().or(() -> announcement);
             lease.onSettings(changed.settings(), time.nowNs());
+        } else if (command instanceof LeaseCommand.ClientLeaseStored) {
+            lease.onClientLeaseStored();
         } else {
             lease.onStored();
         }
@@ -239,6 +246,11 @@ public final class LeaseKeeper {
     private void apply(final LeaseEffect effect, final ActorRef<BarrierCommand> barrier) {
         if (effect instanceof LeaseEffect.Store store) {
             environment.store().store(store.promiseNs(), () -> self.tell(new LeaseCommand.Stored()));
+        } else if (effect instanceof LeaseEffect.StoreClientLease store) {
+            environment
+                    .store()
+                    .forClients()
+                    .store(store.leaseNs(), () -> self.tell(new LeaseCommand.ClientLeaseStored()));
         } else if (effect instanceof LeaseEffect.AnnounceTimers) {
             announcement.ifPresent(barrier::tell);
             announcement = Optional.empty();

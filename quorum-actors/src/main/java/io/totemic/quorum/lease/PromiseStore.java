@@ -12,4 +12,7 @@ public interface PromiseStore {
 
     /** Stores a time, and then runs {@code onDone} on any thread. Not called again before that. */
     void store(long promiseNs, Runnable onDone);
+
+    /** The same for the longest lease of a client that the node waits for. */
+    PromiseStore forClients();
 }

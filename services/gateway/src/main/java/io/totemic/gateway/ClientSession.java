@@ -8,22 +8,31 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
-import io.totemic.lock.LockEngine;
+import io.totemic.client.wire.StateName;
+import io.totemic.lock.engine.ProxyLock;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.Reason;
 import io.totemic.map.data.Bytes;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.HostedSessions;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.Visit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** What a node holds for one client, and the calls of that client that wait for news. Part of the actor. */
 final class ClientSession {
@@ -43,6 +52,10 @@ final class ClientSession {
     /** This session as the types know it. Its news lead to {@link #review}. */
     final ClientRequests.Session ofTypes;
 
+    /** Empty if the session ends with this node. */
+    final Optional<Visits> visits;
+
+    private final Duration timeout;
     private final Watches allWatches;
     private final Map<Long, SessionLock> locks = new LinkedHashMap<>();
     private final Map<Long, Watches.Watch> watches = new LinkedHashMap<>();
@@ -53,27 +66,35 @@ final class ClientSession {
     private final QuietTimes quietTimes;
     private final List<Parked> parked = new ArrayList<>();
     private Heartbeat heartbeat;
+    private boolean hasLostState;
     private long lastStatus;
     private long notedBytes;
     private long activeAtNs;
+    private final long openedAtNs;
+    private String address = "";
+    private boolean isRevoked;
 
     ClientSession(
             final String id,
             final Rights rights,
             final ClientRequests.Session ofTypes,
+            final Optional<Visit.Identity> lasting,
             final Watches allWatches,
             final long nowNs) {
         this.id = id;
         owner = new SessionOwner(rights);
         this.ofTypes = ofTypes;
+        visits = lasting.map(identity -> new Visits(identity, ofTypes.onNews()));
+        timeout = lasting.map(Visit.Identity::timeout).orElse(Limits.SESSION_TIMEOUT);
         this.allWatches = allWatches;
         quietTimes = new QuietTimes(allWatches, nowNs);
         activeAtNs = nowNs;
+        openedAtNs = nowNs;
     }
 
-    /** Null waits as long as a node allows. */
-    private static long waitNs(final Long waitMs) {
-        final long mostMs = Limits.WAIT_MAX.toMillis();
+    /** Null waits as long as a node allows. A session must not run out while its heartbeat waits. */
+    private long waitNs(final Long waitMs) {
+        final long mostMs = Math.min(Limits.WAIT_MAX.toMillis(), timeout.toMillis() / 2);
         return TimeUnit.MILLISECONDS.toNanos(waitMs == null ? mostMs : Math.max(0, Math.min(waitMs, mostMs)));
     }
 
@@ -81,6 +102,7 @@ final class ClientSession {
         if (heartbeat != null) {
             heartbeat.question.refuse(Refusal.HEARTBEAT_REPLACED, "a later heartbeat has replaced this one");
         }
+        address = address.isEmpty() ? question.address().get() : address;
         heartbeat = new Heartbeat(question, nowNs, nowNs + waitNs(call.waitMs()));
         activeAtNs = nowNs;
     }
@@ -92,8 +114,10 @@ final class ClientSession {
                     "a session can hold or request at most " + Limits.LOCKS_IN_SESSION_MAX + " locks");
             return;
         }
+        final Optional<ProxyLock.OfGuest> guest = visits.flatMap(all -> all.find(call.table()))
+                .map(visit -> new ProxyLock.OfGuest(visit, call.id(), false));
         final SessionLock lock =
-                locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, ofTypes.onNews()));
+                locks.computeIfAbsent(call.id(), absent -> new SessionLock(call, table, guest, ofTypes.onNews()));
         if (!lock.isRepeatedBy(call)) {
             question.refuse(Refusal.ID_IN_USE, "id " + call.id() + " is in use for another lock: choose a new one");
             return;
@@ -104,6 +128,24 @@ final class ClientSession {
                 untilNs,
                 () -> lock.state() != Answer.LockState.WAITING,
                 nowNs -> lock.report(arrivedNs, nowNs)));
+    }
+
+    /** Takes over a request that the client has made on an earlier node. */
+    void keep(final Call.KeptLock kept, final TableCalls table, final Visit visit) {
+        final var guest = Optional.of(new ProxyLock.OfGuest(visit, kept.id(), kept.held()));
+        locks.computeIfAbsent(kept.id(), absent -> new SessionLock(kept.toCall(id), table, guest, ofTypes.onNews()));
+    }
+
+    Answer onPublish(final Call.PublishValue call) {
+        final SessionLock lock = locks.get(call.id());
+        if (lock == null || lock.call.election() == null) {
+            return Refusal.NO_SUCH_ID.because("the session stands in no election with id " + call.id());
+        }
+        if (lock.state() != Answer.LockState.GRANTED) {
+            return new Answer.NotDone(Reason.NOT_READY, "the request does not lead on this node yet");
+        }
+        lock.proxy.publish(call.value());
+        return new Answer.Done();
     }
 
     void onRelease(final Question question, final long lockId, final long nowNs) {
@@ -119,6 +161,8 @@ final class ClientSession {
         final SessionLock lock = locks.get(lockId);
         if (lock == null || lock.call.election() != null) {
             question.refuse(Refusal.NO_SUCH_ID, "the session has no lock with id " + lockId);
+        } else if (visits.isPresent() && lock.state() == Answer.LockState.WAITING) {
+            question.refuse(Reason.NOT_READY, "the lock is not granted on this node yet");
         } else {
             park(question, lock.proxy.downgrade(), atNs -> lock.report(nowNs, atNs), nowNs);
         }
@@ -183,8 +227,15 @@ final class ClientSession {
 
     /**
      * Answers the calls that need not wait any longer. Each answer that may carry a lease prolongs the session.
+     *
+     * @param unserved the groups that do not serve on this node
      */
-    void review(final boolean isServing, final boolean isLeaving, final long nowNs) {
+    void review(final boolean isServing, final boolean isLeaving, final Set<String> unserved, final long nowNs) {
+        final Optional<String> end = endedBecause();
+        if (end.isPresent()) {
+            answerAll(new Answer.SessionEnded(end.get()));
+            return;
+        }
         for (final Parked call : parked) {
             if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
                 call.question.answer(call.answerAt.apply(nowNs));
@@ -195,6 +246,8 @@ final class ClientSession {
         if (heartbeat != null
                 && (isLeaving
                         || nowNs - heartbeat.untilNs >= 0
+                        || hasLostState
+                        || (visits.isPresent() && !isServing)
                         || hasChanges()
                         || locks.values().stream().anyMatch(lock -> lock.hasNews(nowNs)))) {
             heartbeat.question.answer(new Answer.Status(
@@ -205,10 +258,35 @@ final class ClientSession {
                             .map(lock -> lock.report(heartbeat.arrivedNs, nowNs))
                             .toList(),
                     takeChanges(),
-                    quietTimes.take(isLeaving, nowNs)));
+                    quietTimes.take(isLeaving, nowNs),
+                    visits.map(all -> statesIn(unserved, all))
+                            .filter(all -> !all.isEmpty())
+                            .orElse(null),
+                    visits.map(all -> List.copyOf(all.lost()))
+                            .filter(all -> !all.isEmpty())
+                            .orElse(null)));
             heartbeat = null;
+            hasLostState = false;
             activeAtNs = nowNs;
         }
+    }
+
+    /** Returns whether this node should let the session go, because it goes on elsewhere, or must. */
+    boolean reviewVisits() {
+        if (visits.isEmpty()) {
+            return false;
+        }
+        hasLostState |= visits.get().review(this::uses);
+        return visits.get().isDisplaced() && endedBecause().isEmpty();
+    }
+
+    private List<StateName> statesIn(final Set<String> groups, final Visits all) {
+        return groups.isEmpty()
+                ? List.of()
+                : Stream.concat(all.states().stream(), watches.values().stream().map(Watches.Watch::state))
+                        .filter(state -> groups.contains(state.group()))
+                        .distinct()
+                        .toList();
     }
 
     private List<Answer.Changed> takeChanges() {
@@ -221,12 +299,44 @@ final class ClientSession {
     }
 
     boolean hasRunOut(final long nowNs) {
-        return parked.isEmpty() && nowNs - activeAtNs >= Limits.SESSION_TIMEOUT.toNanos();
+        return (parked.isEmpty() || visits.isPresent()) && nowNs - activeAtNs >= timeout.toNanos();
+    }
+
+    /** What operators know the session by. It does not allow anybody to use the session. */
+    long key() {
+        return visits.map(all -> all.identity.key()).orElse(ofTypes.number());
+    }
+
+    /** The session gets no more leases, and so runs out. */
+    void revoke() {
+        isRevoked = true;
+    }
+
+    /** Why the session serves no more calls; empty if it lasts. */
+    Optional<String> endedBecause() {
+        return isRevoked ? Optional.of(Visits.REVOKED) : visits.flatMap(Visits::endedBecause);
+    }
+
+    HostedSessions.Session view(final NodeId node, final long nowNs) {
+        return new HostedSessions.Session(
+                key(),
+                node,
+                visits.map(all -> all.identity.name()),
+                timeout,
+                address,
+                Duration.ofNanos(nowNs - openedAtNs),
+                Duration.ofNanos(nowNs - activeAtNs),
+                locks.size(),
+                endedBecause().isPresent());
+    }
+
+    Duration timeout() {
+        return timeout;
     }
 
     /** Whether the client may still believe that it holds a lock which is lost. */
     boolean hasUntoldLoss() {
-        return locks.values().stream().anyMatch(SessionLock::isLostUntold);
+        return visits.isEmpty() && locks.values().stream().anyMatch(SessionLock::isLostUntold);
     }
 
     int locks() {
@@ -236,22 +346,32 @@ final class ClientSession {
     /** Whether a lock of this session is in one of these groups. */
     boolean dependsOnAny(final Set<String> groups) {
         return locks.values().stream()
-                .anyMatch(lock -> groups.contains(LockEngine.TABLES.groupOf(States.tableOf(lock.call))));
+                .anyMatch(lock -> groups.contains(lock.call.table().group()));
     }
 
-    boolean uses(final TableCalls table) {
+    boolean uses(final OpenState table) {
         return locks.values().stream().anyMatch(lock -> lock.table.equals(table));
     }
 
-    /** The client has closed the session, or all its leases are long over. */
-    void end() {
-        locks.values().forEach(lock -> {
-            final var unused = lock.proxy.release();
-        });
+    /** Unless the client has moved, it has closed the session, or all its leases are over. */
+    void end(final Visit.Ending how) {
+        if (visits.isPresent()) {
+            visits.get().end(how);
+        } else {
+            locks.values().forEach(lock -> {
+                final var unused = lock.proxy.release();
+            });
+        }
         watches.values().forEach(allWatches::remove);
-        parked.forEach(call -> call.question.answer(new Answer.SessionEnded()));
+        answerAll(Answer.SessionEnded.HERE);
+    }
+
+    private void answerAll(final Answer answer) {
+        parked.forEach(call -> call.question.answer(answer));
+        parked.clear();
         if (heartbeat != null) {
-            heartbeat.question.answer(new Answer.SessionEnded());
+            heartbeat.question.answer(answer);
+            heartbeat = null;
         }
     }
 }

@@ -16,9 +16,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -38,6 +40,7 @@ public final class Gateway implements AutoCloseable {
         Optional<String> keep(String group);
     }
 
+    private final TotemicNode node;
     private final ActorRef<GatewaySignal> actor;
     private final Map<Long, List<CompletableFuture<Answer>>> pending = new LinkedHashMap<>();
     private final AtomicLong lastBatch = new AtomicLong();
@@ -46,7 +49,18 @@ public final class Gateway implements AutoCloseable {
 
     /** Without {@code keeping}, clients can use only the maps that the application has opened on this node. */
     public Gateway(final TotemicNode node, final Optional<Keeping> keeping) {
-        actor = node.services().spawn(GatewayActor.create(node, keeping, this::onStopped), "totemic-gateway");
+        this(node, keeping, UUID::randomUUID);
+    }
+
+    /** With the secrets of sessions from this source, so that a simulation can be repeated. */
+    public Gateway(final TotemicNode node, final Optional<Keeping> keeping, final Supplier<UUID> secrets) {
+        this.node = node;
+        actor = node.services().spawn(GatewayActor.create(node, keeping, secrets, this::onStopped), "totemic-gateway");
+    }
+
+    /** The id of this node, as clients write it. */
+    public String node() {
+        return Long.toString(node.self().unsigned());
     }
 
     /** Makes the calls in their order. Completes when all have their answers, on a thread that must not be held up. */
@@ -56,13 +70,22 @@ public final class Gateway implements AutoCloseable {
 
     /** The same for a client with these rights. */
     public CompletionStage<List<Answer>> call(final List<Call> calls, final Rights rights) {
+        return call(calls, rights, () -> "");
+    }
+
+    /** The same for a client whose address operators should see. */
+    public CompletionStage<List<Answer>> call(
+            final List<Call> calls, final Rights rights, final Supplier<String> address) {
         final List<Question> questions = calls.stream()
-                .map(call -> new Question(call, rights, new CompletableFuture<>()))
+                .map(call -> new Question(call, rights, address, new CompletableFuture<>()))
                 .toList();
         final List<CompletableFuture<Answer>> answers =
                 questions.stream().map(Question::answer).toList();
         // Leases must be renewed also while writers keep the node busy.
-        final boolean isUrgent = calls.size() == 1 && calls.get(0) instanceof Call.InSession;
+        final boolean isUrgent = calls.size() == 1
+                && (calls.get(0) instanceof Call.InSession
+                        || calls.get(0) instanceof Call.CheckStates
+                        || calls.get(0) instanceof Call.ResumeSession);
         final long batch = lastBatch.incrementAndGet();
         if (admit(batch, answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));

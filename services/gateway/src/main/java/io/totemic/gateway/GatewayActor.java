@@ -15,14 +15,14 @@ import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.log.NodeLoggers;
-import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.HostedSessions;
 import io.totemic.spi.NodeServices;
-import io.totemic.spi.OpenState;
 import io.totemic.spi.StateTypes;
+import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -48,9 +50,10 @@ import org.slf4j.Logger;
 /** The sessions of one node. It passes each call to the part that makes it, and ticks while anything can run out. */
 final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private static final Logger CLIENT = NodeLoggers.get("totemic.CLIENT");
-    private static final int SESSIONS_MAX = 1_024;
-    private static final int LOCKS_MAX = 16_384;
     private static final Duration TICK = Duration.ofMillis(50);
+
+    /** Asking all replicas for their status is too much for each tick. */
+    private static final int TICKS_PER_LOOK = 5;
 
     /** How long a call waits for its state to be opened. */
     private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -72,17 +75,26 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final Watches watches;
     private final RunningCalls running = new RunningCalls();
     private final Map<StateKind, ClientRequests> types = new LinkedHashMap<>();
-    private final Map<String, ClientSession> sessions = new LinkedHashMap<>();
+    private final StateCalls stateCalls = new StateCalls(types, running);
+    private final Resumptions resumptions;
+    private final Sessions sessions;
     private final List<Arrival> opening = new ArrayList<>();
     private Set<String> stalledGroups = Set.of();
+    private Set<String> unservedGroups = Set.of();
+    private final Runnable hideSessions;
+    private volatile List<HostedSessions.Session> shown = List.of();
+    private long ticks;
     private boolean isLeaving;
     private long leavingSinceNs;
     private boolean isClosed;
 
     static Behavior<GatewaySignal> create(
-            final TotemicNode node, final Optional<Gateway.Keeping> keeping, final Runnable onStopped) {
-        return Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new GatewayActor(context, timers, node, keeping, onStopped)));
+            final TotemicNode node,
+            final Optional<Gateway.Keeping> keeping,
+            final Supplier<UUID> secrets,
+            final Runnable onStopped) {
+        return Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new GatewayActor(context, timers, node, keeping, secrets, onStopped)));
     }
 
     private GatewayActor(
@@ -90,6 +102,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             final TimerScheduler<GatewaySignal> timers,
             final TotemicNode node,
             final Optional<Gateway.Keeping> keeping,
+            final Supplier<UUID> secrets,
             final Runnable onStopped) {
         super(context);
         this.timers = timers;
@@ -103,8 +116,15 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         states = new States(node, keeping, types);
         watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
 
+        resumptions = new Resumptions(node, states, types);
+        final Consumer<String> onNews = id -> self.tell(new GatewaySignal.SessionChanged(id));
+        sessions = new Sessions(new Sessions.Parts(node, types, watches, running, resumptions, onNews), secrets);
         final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
         user = NodeServices.of(node).users().add(leave, leave);
+        hideSessions = NodeServices.of(node)
+                .registry()
+                .sessions()
+                .add(new HostedSessions.Source(() -> shown, key -> self.tell(new GatewaySignal.Revoke(key))));
     }
 
     @Override
@@ -114,6 +134,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 .onSignal(PostStop.class, signal -> {
                     // No lock is released here, because its client may still have a lease.
                     user.close();
+                    hideSessions.run();
                     onStopped.run();
                     return this;
                 })
@@ -127,17 +148,21 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 opening.add(arrival);
             }
         } else if (message instanceof GatewaySignal.SessionChanged changed) {
-            Optional.ofNullable(sessions.get(changed.session())).ifPresent(this::review);
+            Optional.ofNullable(sessions.find(changed.session())).ifPresent(this::review);
         } else if (message instanceof GatewaySignal.StateChanged changed) {
             watches.collect(changed.state());
-            sessions.values().stream().filter(ClientSession::hasChanges).forEach(this::review);
+            sessions.all().stream().filter(ClientSession::hasChanges).forEach(this::review);
+        } else if (message instanceof GatewaySignal.Revoke revoke) {
+            sessions.all().stream()
+                    .filter(session -> session.key() == revoke.key())
+                    .forEach(ClientSession::revoke);
         } else if (message instanceof GatewaySignal.Tick) {
             onTick(clock.nowNs());
         } else if (message instanceof GatewaySignal.Leaving || message instanceof GatewaySignal.Close) {
             isClosed |= message instanceof GatewaySignal.Close;
             leavingSinceNs = isLeaving ? leavingSinceNs : clock.nowNs();
             isLeaving = true;
-            sessions.values().forEach(this::review);
+            sessions.all().forEach(this::review);
         }
         if (isLeaving && (sessions.isEmpty() || clock.nowNs() - leavingSinceNs >= MOVED_WITHIN_NS)) {
             user.letGo();
@@ -150,47 +175,60 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (!isIdle && !timers.isTimerActive(TICK)) {
             timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
         }
+        shown = sessions.isEmpty() ? List.of() : shown;
         return isIdle && isClosed ? Behaviors.stopped() : this;
     }
 
     private void onTick(final long nowNs) {
         stalledGroups = NodeServices.of(node).registry().stalledGroups();
+        if (ticks++ % TICKS_PER_LOOK == 0) {
+            unservedGroups = states.unservedGroups();
+            shown = sessions.all().stream()
+                    .map(session -> session.view(node.self(), nowNs))
+                    .toList();
+        }
         opening.removeIf(this::tryToMake);
         watches.onTick();
         running.onTick(nowNs);
         types.values().forEach(type -> type.onTick(nowNs));
-        for (final ClientSession session : List.copyOf(sessions.values())) {
+        for (final ClientSession session : sessions.all()) {
 
             review(session);
-            if (session.hasRunOut(nowNs)) {
+            if (session.hasRunOut(nowNs) && sessions.find(session.id) != null) {
                 CLIENT.info(
-                        "A client has sent no heartbeat for {} s. Its session ends, with {} requests for locks",
-                        Limits.SESSION_TIMEOUT.toSeconds(),
+                        "{} has sent this node no heartbeat for {} s. Unless it has moved, its session ends,"
+                                + " with {} requests for locks",
+                        session.visits
+                                .map(visits -> "Client " + visits.identity.name())
+                                .orElse("A client"),
+                        session.timeout().toSeconds(),
                         session.locks());
-                end(session, false);
+                sessions.end(session, Visit.Ending.RUN_OUT);
             }
         }
-        states.closeUnused(table -> sessions.values().stream().anyMatch(session -> session.uses(table)), nowNs);
+        states.closeUnused(table -> sessions.all().stream().anyMatch(session -> session.uses(table)), nowNs);
     }
 
     private boolean isServing() {
         return lease.getNow(null) != null && lease.join().isHeld();
     }
 
-    private void review(final ClientSession session) {
-        // A client whose replica is blocked here would wait for ever, and is better off on another node.
-        final boolean isBlocked = !stalledGroups.isEmpty()
-                && (session.dependsOnAny(stalledGroups)
-                        || types.values().stream().anyMatch(type -> type.dependsOnAny(session.ofTypes, stalledGroups)));
-        session.review(isServing() && !isBlocked, isLeaving, clock.nowNs());
+    private boolean canSessionsLast() {
+        return lease.join().forClients().areSessionsLasting();
     }
 
-    private void end(final ClientSession session, final boolean isPlanned) {
-        sessions.remove(session.id);
-        // Before its locks pass on.
-        running.cancelAllOf(session.id);
-        types.values().forEach(type -> type.onEnded(session.ofTypes, isPlanned));
-        session.end();
+    private void review(final ClientSession session) {
+        final boolean mustMove = session.reviewVisits() || isLeaving;
+        // A client whose replica is blocked here would wait for ever. That of a lasting session finds a better node
+        // itself.
+        final boolean isBlocked = session.visits.isEmpty()
+                && !stalledGroups.isEmpty()
+                && (session.dependsOnAny(stalledGroups)
+                        || types.values().stream().anyMatch(type -> type.dependsOnAny(session.ofTypes, stalledGroups)));
+        session.review(isServing() && !isBlocked, mustMove, unservedGroups, clock.nowNs());
+        if (mustMove && session.visits.isPresent()) {
+            sessions.end(session, Visit.Ending.MOVED);
+        }
     }
 
     /** Makes all calls, or returns false while the state of one is being opened. So they keep their order. */
@@ -211,16 +249,18 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         if (!arePrepared) {
             refuseHindered(arrival);
         }
+        final WriteChain chain = new WriteChain();
         for (final Question question : arrival.questions) {
+            final WriteChain.Link link = chain.next(question.call());
             // An earlier call of the batch may have closed the session.
             refuseIfHopeless(question);
             if (!question.isAnswered()) {
-                make(question, arrival.atNs);
+                make(question, link, arrival.atNs);
             }
         }
         arrival.questions.stream()
-                .filter(question -> question.call() instanceof Call.InSession)
-                .map(question -> sessions.get(sessionOf(question.call())))
+                .filter(question -> question.call() instanceof Call.InSession || question.call() instanceof Call.Attach)
+                .map(question -> sessions.find(sessionOf(question.call())))
                 .filter(Objects::nonNull)
                 .distinct()
                 .forEach(this::review);
@@ -254,17 +294,18 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 call.access().filter(wanted -> !question.rights().allow(wanted));
         if (forbidden.isPresent()) {
             question.refuse(Refusal.NOT_ALLOWED, question.rights().refusalOf(forbidden.get()));
+        } else if (call instanceof Call.CloseSession close
+                && SessionId.parse(close.session()).isPresent()) {
+            refuseNewWork(question);
         } else if (sessionOf(call) != null && !isAdmittedBySession(question)) {
-            question.answer(new Answer.SessionEnded());
+            question.answer(endOf(sessions.find(sessionOf(call)), question.rights()));
         } else if (call instanceof Call.ToState write
                 && write.mayChange()
                 && write.session() != null
-                && sessions.get(write.session()).hasUntoldLoss()) {
+                && sessions.find(write.session()).hasUntoldLoss()) {
             question.refuse(Refusal.LOCK_LOST, LockScope.LOST);
-        } else if (isNewWork && isLeaving) {
-            question.refuse(Refusal.NODE_LEAVING, "the node is leaving");
-        } else if (isNewWork && !isServing()) {
-            question.refuse(Reason.NOT_QUORATE, "the node has no quorum");
+        } else if (isNewWork && (isLeaving || !isServing())) {
+            refuseNewWork(question);
         } else if (call instanceof Call.Acquire
                 && !expectsClients
                 && NodeServices.of(node).primaryRule().votes().size() == 1) {
@@ -274,50 +315,64 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         }
     }
 
-    /** The session of another name looks like one that has ended. */
-    private boolean isAdmittedBySession(final Question question) {
-        final ClientSession session = sessions.get(sessionOf(question.call()));
-        return session != null && session.owner.admits(question.call(), question.rights(), clock.nowNs());
+    private void refuseNewWork(final Question question) {
+        if (isLeaving) {
+            question.refuse(Refusal.NODE_LEAVING, "the node is leaving");
+        } else if (!isServing()) {
+            question.refuse(Reason.NOT_QUORATE, "the node has no quorum");
+        }
     }
 
-    private void make(final Question question, final long arrivedNs) {
-        final ClientSession session = sessions.get(sessionOf(question.call()));
-        if (question.call() instanceof Call.ToState call) {
-            final var sender = session == null ? ClientRequests.Session.NONE : session.ofTypes;
-            final OpenState state = states.find(call.state()).orElse(null);
-            if (state == null) {
-                states.refuseAbsent(question, call);
-                return;
-            }
-            try {
-                running.add(question, types.get(call.state().kind()).make(call, state, sender), state, arrivedNs);
-            } catch (final NotDoneException unsendable) {
-                question.refuse(unsendable.reason(), unsendable.explanation());
-            }
-        } else if (question.call() instanceof Call.OpenSession call) {
-            openSession(question, Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION)));
+    /** The session of another name looks like one that has ended. */
+    private boolean isAdmittedBySession(final Question question) {
+        final ClientSession session = sessions.find(sessionOf(question.call()));
+        return session != null
+                && session.owner.admits(question.call(), question.rights(), clock.nowNs())
+                && (session.endedBecause().isEmpty() || question.call() instanceof Call.CloseSession);
+    }
+
+    private static Answer endOf(final ClientSession session, final Rights rights) {
+        if (session == null || session.visits.isEmpty()) {
+            return Answer.SessionEnded.HERE;
+        }
+        return new Answer.SessionEnded(
+                session.owner.isRevokedFor(rights)
+                        ? "the token has lost a right that the session has used"
+                        : session.endedBecause().orElse(null));
+    }
+
+    private void make(final Question question, final WriteChain.Link link, final long arrivedNs) {
+        final Call call = question.call();
+        final ClientSession session = sessions.find(sessionOf(call));
+        final Optional<SessionId> closed =
+                call instanceof Call.CloseSession close ? SessionId.parse(close.session()) : Optional.empty();
+        if (call instanceof Call.ToState toState) {
+            states.find(toState.state())
+                    .ifPresentOrElse(
+                            state -> stateCalls.make(question, state, Optional.ofNullable(session), link, arrivedNs),
+                            () -> states.refuseAbsent(question, toState));
+        } else if (call instanceof Call.OpenSession open) {
+            question.answer(sessions.refusalOfSession()
+                    .orElseGet(() -> sessions.open(open, question.rights(), canSessionsLast(), clock.nowNs())));
+        } else if (call instanceof Call.CheckStates || call instanceof Call.ResumeSession) {
+            question.answer(resumptions
+                    .delay()
+                    .<Answer>map(Refusal.STATE_NOT_SERVING::because)
+                    .orElseGet(() -> admit(question)));
+        } else if (call instanceof Call.GetLeader get) {
+            states.tellLeader(question, get);
+        } else if (closed.isPresent()) {
+            sessions.close(closed.get(), (Call.CloseSession) call, question.rights());
+            question.answer(new Answer.Done());
         } else {
             makeInSession(question, session, arrivedNs);
         }
     }
 
-    private void openSession(final Question question, final int version) {
-        final int ending =
-                types.values().stream().mapToInt(ClientRequests::endingSessions).sum();
-        if (sessions.size() + ending >= SESSIONS_MAX) {
-            question.refuse(
-                    Refusal.TOO_MANY_SESSIONS,
-                    "the node has " + SESSIONS_MAX + " sessions: use one client in each process");
-            return;
-        }
-        // Random, so that no session of an earlier process or gateway is mistaken for this one.
-        final UUID random = UUID.randomUUID();
-        final String id = random.toString();
-        final var ofTypes = new ClientRequests.Session(
-                random.getMostSignificantBits(), () -> self.tell(new GatewaySignal.SessionChanged(id)));
-        sessions.put(id, new ClientSession(id, question.rights(), ofTypes, watches, clock.nowNs()));
-        question.answer(new Answer.SessionOpened(
-                id, Integer.toUnsignedLong(node.self().value()), Limits.SESSION_TIMEOUT.toMillis(), version));
+    private Answer admit(final Question question) {
+        return question.call() instanceof Call.ResumeSession resume
+                ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
+                : resumptions.check((Call.CheckStates) question.call());
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {
@@ -330,6 +385,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             session.onRelease(question, release.id(), arrivedNs);
         } else if (call instanceof Call.Downgrade downgrade) {
             session.onDowngrade(question, downgrade.id(), arrivedNs);
+        } else if (call instanceof Call.PublishValue publish) {
+            question.answer(session.onPublish(publish));
         } else if (call instanceof Call.ToWatch watch) {
             question.answer(session.onWatch(new Watches.Watch(
                     session, watch.id(), watch.state(), watch.key().bytes(), watch.prefix())));
@@ -343,20 +400,25 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());
         } else if (call instanceof Call.CloseSession) {
-            end(session, true);
+            sessions.end(session, Visit.Ending.CLOSED);
             question.answer(new Answer.Done());
         }
     }
 
     private void acquire(
             final Question question, final Call.Acquire call, final ClientSession session, final long arrivedNs) {
-        if (sessions.values().stream().mapToInt(ClientSession::locks).sum() >= LOCKS_MAX) {
-            question.refuse(
-                    Refusal.TOO_MANY_LOCKS,
-                    "the clients of one node can hold or request at most " + LOCKS_MAX + " locks");
+        sessions.refusalOfLocks(1).ifPresent(question::answer);
+        if (session.visits.isPresent() && !Limits.isId(call.id())) {
+            question.refuse(Reason.REFUSED, "id must be 0.." + Limits.NUMBER_MAX);
+        } else if (session.visits
+                .filter(visits -> visits.find(call.table()).isEmpty())
+                .isPresent()) {
+            question.answer(StateCalls.notAttached(call.table()));
+        }
+        if (question.isAnswered()) {
             return;
         }
-        states.table(States.tableOf(call))
+        states.table(call.table())
                 .ifPresentOrElse(
                         table -> session.onAcquire(question, call, table, arrivedNs),
                         () -> question.refuse(Refusal.STATE_NOT_SERVING, "the lock table is being opened"));

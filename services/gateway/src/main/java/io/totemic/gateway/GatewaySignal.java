@@ -15,6 +15,9 @@ sealed interface GatewaySignal {
 
     record StateChanged(StateName state) implements GatewaySignal {}
 
+    /** An operator ends the session with this key. */
+    record Revoke(long key) implements GatewaySignal {}
+
     record Tick() implements GatewaySignal {}
 
     record Leaving() implements GatewaySignal {}

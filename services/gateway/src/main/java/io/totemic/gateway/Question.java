@@ -9,9 +9,13 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.map.Reason;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
-/** A call, the rights of its sender, and where its answer goes. The first answer counts. Safe from any thread. */
-record Question(Call call, Rights rights, CompletableFuture<Answer> answer) {
+/**
+ * A call, the rights and the address of its sender, and where its answer goes. The first answer counts. Safe from any
+ * thread.
+ */
+record Question(Call call, Rights rights, Supplier<String> address, CompletableFuture<Answer> answer) {
     void answer(final Answer given) {
         answer.complete(given);
     }

@@ -11,6 +11,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.lock.engine.TableCalls;
+import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,18 +25,26 @@ final class SessionLock {
     final Call.Acquire call;
     final TableCalls table;
     final ProxyLock proxy;
+    private final Optional<Visit> visit;
     private Answer.LockState toldState = Answer.LockState.WAITING;
     private boolean isLeased;
     private long renewAtNs;
 
-    SessionLock(final Call.Acquire call, final TableCalls table, final Runnable onChange) {
+    /** {@code guest} is empty if the session ends with this node. */
+    SessionLock(
+            final Call.Acquire call,
+            final TableCalls table,
+            final Optional<ProxyLock.OfGuest> guest,
+            final Runnable onChange) {
         this.call = call;
         this.table = table;
+        visit = guest.map(ProxyLock.OfGuest::visit);
         proxy = new ProxyLock(
                 table,
                 call.election() == null ? call.key() : Candidate.KEY,
                 call.shared() ? Mode.SHARED : Mode.EXCLUSIVE,
                 call.timeoutMs() == null ? null : Duration.ofMillis(call.timeoutMs()),
+                guest,
                 onChange);
     }
 
@@ -45,7 +54,13 @@ final class SessionLock {
                 && call.shared() == other.shared();
     }
 
+    /** A table that stops hosting a guest ends its requests here, but they may go on elsewhere. */
     Answer.LockState state() {
+        final Answer.LockState here = stateHere();
+        return visit.filter(guest -> guest.standing().isFinal()).isPresent() ? toldState : here;
+    }
+
+    private Answer.LockState stateHere() {
         final Optional<Locks.NotHeld> refusal = proxy.refusal();
         if (refusal.isPresent()) {
             return switch (refusal.get().reason()) {

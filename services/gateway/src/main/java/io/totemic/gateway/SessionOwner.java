@@ -29,6 +29,16 @@ final class SessionOwner {
         name = rights.name();
     }
 
+    /** The session has used this right, which is granted, on an earlier node. */
+    void onUsed(final Call.Access access, final Rights rights) {
+        rights.grantOf(access).ifPresent(used::add);
+    }
+
+    /** Whether the session has ended for this token, because a right that it has used is gone. */
+    boolean isRevokedFor(final Rights rights) {
+        return isRevoked && rights.name().equals(name);
+    }
+
     /**
      * Whether the session takes this call, which the rights allow. Once a right that the session has used is gone, its
      * client may only give up what it has. The session does not end at once, because the client may still have a lease.

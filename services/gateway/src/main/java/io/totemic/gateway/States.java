@@ -4,14 +4,15 @@
  */
 package io.totemic.gateway;
 
+import io.totemic.Replicas;
 import io.totemic.TotemicNode;
+import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockType;
-import io.totemic.lock.engine.ProxyLock;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
@@ -22,11 +23,14 @@ import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the states that clients name, and has them opened if need be. Part of the actor. */
@@ -61,10 +65,6 @@ final class States {
         open = NodeServices.of(node).openStates();
     }
 
-    static String tableOf(final Call.Acquire call) {
-        return call.election() == null ? ProxyLock.DEFAULT_TABLE : Candidate.tableOf(call.election());
-    }
-
     Optional<OpenState> find(final StateName state) {
         return open.find(state.group(), OpenState.class);
     }
@@ -79,27 +79,57 @@ final class States {
         return find(state).flatMap(OpenState::obstacle);
     }
 
-    Optional<TableCalls> table(final String name) {
-        return open.find(LockEngine.TABLES.groupOf(name), TableCalls.class);
+    Optional<TableCalls> table(final StateName name) {
+        return open.find(name.group(), TableCalls.class);
     }
 
-    /** Returns whether the question need not wait: its state takes calls, or it has been refused. */
+    /** The groups whose replicas on this node do not serve. */
+    Set<String> unservedGroups() {
+        return NodeServices.of(node).registry().status().stream()
+                .filter(status -> !status.isServing() || !status.reason().isEmpty())
+                .map(Replicas.Status::group)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether the question need not wait: its states take calls, or it has been refused. */
     boolean prepare(final Question question, final long nowNs) {
+        if (question.call() instanceof Call.ResumeSession call) {
+            final List<StateName> tables = call.locks().stream()
+                    .map(lock -> lock.toCall(call.session()).table())
+                    .distinct()
+                    .toList();
+            return tables.stream()
+                            .filter(table -> !prepareTable(table, question, nowNs))
+                            .count()
+                    == 0;
+        }
+        final Optional<StateName> table = tableOf(question.call());
+        if (table.isPresent()) {
+            return prepareTable(table.get(), question, nowNs);
+        }
         if (question.call() instanceof Call.ToState call && find(call.state()).isEmpty()) {
             if (question.mayCreate() && keeping.isPresent() && hasRoomFor(question, call.state(), nowNs)) {
                 keep(call.state().group(), question);
             }
             return question.isAnswered();
         }
-        if (question.call() instanceof Call.Acquire call && table(tableOf(call)).isEmpty()) {
-            if (call.election() == null
-                    || hasRoomFor(question, new StateName(Candidate.ELECTIONS, call.election()), nowNs)) {
-                openTable(tableOf(call), question, nowNs);
-            }
-            return question.isAnswered();
-        }
         return !(question.call() instanceof Call.ToState call)
                 || obstacleOf(call.state()).isEmpty();
+    }
+
+    private static Optional<StateName> tableOf(final Call call) {
+        return (call instanceof Call.Attach attach ? Optional.of(attach.state()) : call.attachesTo())
+                .filter(StateName::isTable);
+    }
+
+    private boolean prepareTable(final StateName name, final Question question, final long nowNs) {
+        if (table(name).isPresent()) {
+            return true;
+        }
+        if (name.equals(StateName.LOCKS) || hasRoomFor(question, name, nowNs)) {
+            openTable(LockEngine.TABLES.nameOf(name.group()), question, nowNs);
+        }
+        return question.isAnswered();
     }
 
     private boolean hasRoomFor(final Question question, final StateName wanted, final long nowNs) {
@@ -163,7 +193,9 @@ final class States {
         final ReplicaRegistry registry = NodeServices.of(node).registry();
         final Optional<String> delay =
                 registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
-        if (keeping.isEmpty()) {
+        if (call.state().isTable()) {
+            question.refuse(Refusal.STATE_NOT_SERVING, call.state() + " is being opened");
+        } else if (keeping.isEmpty()) {
             question.refuse(
                     Refusal.STATE_NOT_OPEN,
                     call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
@@ -175,6 +207,34 @@ final class States {
                             + delay.map(why -> ": " + why).orElse(""));
         } else {
             question.refuse(Refusal.NO_SUCH_STATE, call.state().absence());
+        }
+    }
+
+    /** Answers who leads. Nobody does in an election that no node has open. */
+    void tellLeader(final Question question, final Call.GetLeader call) {
+        final ReplicaRegistry registry = NodeServices.of(node).registry();
+        final Optional<String> delay =
+                registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
+        final Optional<TableCalls> table = table(call.state());
+        if (table.isPresent()) {
+            table.get()
+                    .leader()
+                    .whenComplete((leader, failure) -> question.answer(
+                            failure == null
+                                    ? Answer.Leading.of(leader)
+                                    : Refusal.STATE_NOT_SERVING.because(call.state() + " does not serve"
+                                            + delay.map(why -> ": " + why).orElse(""))));
+        } else if (delay.isPresent()) {
+            question.refuse(Refusal.STATE_NOT_SERVING, call.state() + " is being opened: " + delay.get());
+        } else {
+            node.groups()
+                    .whenComplete((groups, failure) -> question.answer(
+                            failure == null
+                                            && groups.getOrDefault(call.state().group(), List.of())
+                                                    .isEmpty()
+                                    ? Answer.Leading.of(Optional.empty())
+                                    : Refusal.STATE_NOT_OPEN.because(
+                                            call.state() + " is open on other nodes, but not on node " + node.self())));
         }
     }
 

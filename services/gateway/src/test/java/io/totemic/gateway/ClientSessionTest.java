@@ -14,7 +14,10 @@ import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Visit;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -23,19 +26,19 @@ final class ClientSessionTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ClientSession session =
-            new ClientSession("s", Rights.ALL, ClientRequests.Session.NONE, new Watches(null, state -> {}), 0);
+    private final ClientSession session = new ClientSession(
+            "s", Rights.ALL, ClientRequests.Session.NONE, Optional.empty(), new Watches(null, state -> {}), 0);
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
         final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
-        final Question question = new Question(call, Rights.ALL, new CompletableFuture<>());
+        final Question question = new Question(call, Rights.ALL, () -> "", new CompletableFuture<>());
         session.onHeartbeat(question, call, 0);
         return question.answer();
     }
 
     private CompletableFuture<Answer> takeJobs() {
         final Question question =
-                new Question(new Call.TakeJobs("s", 1, 0, null), Rights.ALL, new CompletableFuture<>());
+                new Question(new Call.TakeJobs("s", 1, 0, null), Rights.ALL, () -> "", new CompletableFuture<>());
         session.onWaiting(question, new ClientRequests.Waiting(null, () -> false, Answer.Done::new), 0);
         return question.answer();
     }
@@ -47,11 +50,12 @@ final class ClientSessionTest {
     @Test
     void shouldHoldAHeartbeatBackForFiveSecondsAtMost() {
         final var answer = heartbeat(Long.MAX_VALUE);
-        session.review(true, false, 4 * SECOND_NS);
+        session.review(true, false, Set.of(), 4 * SECOND_NS);
         assertThat(answer).isNotDone();
 
-        session.review(true, false, 5 * SECOND_NS);
-        assertThat(answer).isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of(), List.of()));
+        session.review(true, false, Set.of(), 5 * SECOND_NS);
+        assertThat(answer)
+                .isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null));
     }
 
     @Test
@@ -69,7 +73,7 @@ final class ClientSessionTest {
         session.onChanged(watch(1), key, Place.NONE);
         session.onChanged(watch(2), Bytes.of(new byte[20_000]), Place.NONE);
         session.onChanged(watch(2), key, Place.NONE);
-        session.review(true, false, 0);
+        session.review(true, false, Set.of(), 0);
 
         assertThat(((Answer.Status) answer.getNow(null)).changes())
                 .containsExactly(
@@ -79,7 +83,7 @@ final class ClientSessionTest {
     @Test
     void shouldNotLetAConsumerKeepASessionAlive() {
         final var answer = takeJobs();
-        session.review(true, false, 5 * SECOND_NS);
+        session.review(true, false, Set.of(), 5 * SECOND_NS);
 
         assertThat(answer).isCompletedWithValue(new Answer.Done());
         assertThat(session.hasRunOut(9 * SECOND_NS)).isFalse();
@@ -89,7 +93,7 @@ final class ClientSessionTest {
     @Test
     void shouldAnswerAllWaitingCallsAtItsEnd() {
         final var answers = List.of(heartbeat(1_000), takeJobs());
-        session.end();
+        session.end(Visit.Ending.CLOSED);
 
         assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Answer.SessionEnded);
     }

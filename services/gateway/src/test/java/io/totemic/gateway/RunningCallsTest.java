@@ -39,7 +39,7 @@ final class RunningCallsTest {
     private final CompletableFuture<Void> interest = new CompletableFuture<>();
 
     private CompletableFuture<String> codeOf(final Call call, final boolean isClosed) {
-        final Question question = new Question(call, Rights.ALL, new CompletableFuture<>());
+        final Question question = new Question(call, Rights.ALL, () -> "", new CompletableFuture<>());
         running.add(question, new ClientRequests.Running(outcome, interest), new State(isClosed), 0);
         return question.answer().thenApply(answer -> ((Answer.NotDone) answer).code());
     }

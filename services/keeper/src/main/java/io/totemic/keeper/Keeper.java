@@ -5,9 +5,7 @@
 package io.totemic.keeper;
 
 import io.totemic.TotemicNode;
-import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,10 +28,7 @@ public final class Keeper {
 
     /** Makes this node, real or simulated, a keeper. Call it once. */
     public static Keeper start(final TotemicNode node) {
-        NodeServices.of(node)
-                .registry()
-                .keeping()
-                .missing(Map.of(Keeping.KEEPERS, "the keeper is looking for its states"));
+        NodeServices.of(node).registry().keeping().begin();
         NodeServices.of(node).budget().onKeeping();
         return new Keeper(node);
     }

@@ -10,8 +10,10 @@ import io.totemic.protocol.NodeId;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 
 /** What lies between simulated clients and the nodes: their gateways, and the events that belong to no node. */
 final class ClientNetwork {
@@ -22,6 +24,8 @@ final class ClientNetwork {
             new TreeSet<>(Comparator.comparingLong(Event::atNs).thenComparingLong(Event::number));
     private final Map<NodeId, Gateway> gateways = new TreeMap<>();
     private final Map<NodeId, Keeper> keepers = new TreeMap<>();
+    private final SplittableRandom secrets = new SplittableRandom(0);
+    private int clients;
     private long lastNumber;
 
     ClientNetwork(final SimulatedCluster cluster) {
@@ -44,7 +48,8 @@ final class ClientNetwork {
                         up,
                         absent -> new Gateway(
                                 cluster.totemic(up.value()),
-                                Optional.ofNullable(keepers.get(up)).map(keeper -> keeper::keep))));
+                                Optional.ofNullable(keepers.get(up)).map(keeper -> keeper::keep),
+                                () -> new UUID(secrets.nextLong(), secrets.nextLong()))));
     }
 
     /** Returns what cancels the event. */
@@ -62,5 +67,10 @@ final class ClientNetwork {
         while (!events.isEmpty() && events.first().atNs <= nowNs) {
             events.pollFirst().action.run();
         }
+    }
+
+    /** A name for the next client. */
+    String nextName() {
+        return "client-" + ++clients;
     }
 }

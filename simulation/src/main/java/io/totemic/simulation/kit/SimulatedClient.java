@@ -42,6 +42,11 @@ public final class SimulatedClient {
         }
 
         @Override
+        public Duration jitter(final Duration bound) {
+            return Duration.ofNanos(random.nextLong(bound.toNanos()));
+        }
+
+        @Override
         public long nowNs() {
             return clockNs + (virtualNs() - clockSetAtNs) * ratePerMille / PER_MILLE;
         }
@@ -74,13 +79,17 @@ public final class SimulatedClient {
     private boolean isCutOff;
     private boolean isKilled;
 
-    SimulatedClient(final SimulatedCluster cluster, final ClientNetwork network, final List<NodeId> servers) {
+    SimulatedClient(
+            final SimulatedCluster cluster,
+            final ClientNetwork network,
+            final List<NodeId> servers,
+            final Duration sessionTimeout) {
         this.cluster = cluster;
         this.network = network;
         this.servers = servers;
         random = cluster.random().split();
         clockNs = random.nextLong();
-        client = TotemicClient.over(wire);
+        client = TotemicClient.over(wire, network.nextName(), sessionTimeout);
     }
 
     /** The client as its application sees it. */

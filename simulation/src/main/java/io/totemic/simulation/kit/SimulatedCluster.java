@@ -6,6 +6,8 @@ package io.totemic.simulation.kit;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.client.wire.Limits;
+import io.totemic.config.SystemConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -515,8 +517,10 @@ public final class SimulatedCluster {
 
     /**
      * Makes these nodes keepers, now and after each start. Open no maps or locks on them. Call it before any client.
+     * Clients get the long leases of keepers only from nodes that start after this call.
      */
     public SimulatedCluster keepOn(final int... nodes) {
+        nodes(nodes).forEach(node -> run.setClientLease(node, SystemConfig.CLIENT_LEASE_MS));
         final Consumer<NodeId> keep = node -> {
             if (nodes(nodes).contains(node)) {
                 clients.startKeeper(node);
@@ -529,12 +533,18 @@ public final class SimulatedCluster {
 
     /** Starts a client that tries these nodes in this order, or all nodes if none is given. */
     public SimulatedClient client(final int... servers) {
+        return client(Limits.SESSION_TIMEOUT, servers);
+    }
+
+    /** The same with this timeout for its session. */
+    public SimulatedClient client(final Duration sessionTimeout, final int... servers) {
         return new SimulatedClient(
                 this,
                 clients,
                 servers.length == 0
                         ? all.asList()
-                        : Arrays.stream(servers).mapToObj(NodeId::of).toList());
+                        : Arrays.stream(servers).mapToObj(NodeId::of).toList(),
+                sessionTimeout);
     }
 
     /** Runs an action again and again, outside of all nodes. */

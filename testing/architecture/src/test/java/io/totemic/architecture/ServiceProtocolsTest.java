@@ -30,7 +30,7 @@ final class ServiceProtocolsTest {
         lock       | LockTable$Command              | engine.LockTableActor
         lock       | DistributedLock$Command        | engine.LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
-        queue      | engine.QueueSignal             | engine.QueueActor
+        queue      | engine.QueueSignal             | engine.QueueActor engine.LocalConsumers engine.GuestConsumers
         roles      | RolesSignal                    | RolesActor Participation
         gateway    | GatewaySignal                  | GatewayActor
         keeper     | KeeperActor$Command            | KeeperActor

@@ -7,6 +7,7 @@ package io.totemic.systemtests;
 import io.totemic.systemtests.budget.BudgetScenario;
 import io.totemic.systemtests.clients.ClientsScenario;
 import io.totemic.systemtests.clients.GreedyClientsScenario;
+import io.totemic.systemtests.clients.SessionsScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.keepers.KeepersScenario;
@@ -44,6 +45,7 @@ import picocli.CommandLine.Command;
             BlackoutScenario.class,
             BudgetScenario.class,
             ClientsScenario.class,
+            SessionsScenario.class,
             ClockStepScenario.class,
             DisksScenario.class,
             DnsScenario.class,

@@ -67,4 +67,9 @@ final class EarlierLeases {
     long takeoverNs() {
         return takeoverNs;
     }
+
+    /** What the members of the last synchronised ring have said. */
+    SortedMap<NodeId, Terms> terms() {
+        return terms;
+    }
 }

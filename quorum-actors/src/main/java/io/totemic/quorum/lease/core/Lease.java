@@ -86,6 +86,7 @@ public final class Lease {
     private final ToLongFunction<NodeId> lifeOf;
     private final long forgottenUntilNs;
     private final LongestPromise longest;
+    private final ClientLeases ofClients;
     private final Promises promises = new Promises();
     private final Echoes echoes = new Echoes();
     private final Tokens tokens = new Tokens();
@@ -130,11 +131,16 @@ public final class Lease {
      * @param lifeOf the epoch of the process of another node that was heard last
      */
     public Lease(
-            final LeaseSettings settings, final long storedNs, final ToLongFunction<NodeId> lifeOf, final long nowNs) {
+            final LeaseSettings settings,
+            final long storedNs,
+            final long storedForClientsNs,
+            final ToLongFunction<NodeId> lifeOf,
+            final long nowNs) {
         this.settings = settings;
         this.lifeOf = lifeOf;
         wanted = settings;
         longest = new LongestPromise(storedNs, settings.consensusNs(), nowNs);
+        ofClients = new ClientLeases(settings.clientLeaseNs(), storedForClientsNs, nowNs);
         // The file may have been lost, or a build without it may have run in between.
         final long forgottenNs = Math.max(storedNs, settings.consensusNs());
         forgottenUntilNs = nowNs + forgottenNs;
@@ -160,6 +166,11 @@ public final class Lease {
     /** The longest promise is on disk. */
     public void onStored() {
         longest.onWritten();
+    }
+
+    /** {@link LeaseEffect.StoreClientLease} is done. */
+    public void onClientLeaseStored() {
+        ofClients.onDisk().onWritten();
     }
 
     /** The token timeout of this node, and the shortest time that a member promises with each token. */
@@ -268,8 +279,10 @@ public final class Lease {
     private void begin(
             final QuorumStatus status, final PrimaryRule rule, final boolean isMajorityEnough, final long nowNs) {
         final long startNs = earlier.onPrimary(status, rule, tokens.termNs(), nowNs);
-        final LeaseTerm.Takeover takeover =
-                new LeaseTerm.Takeover(earlier.takeoverNs(), isWatching() ? silenceNs + marginNs() : 0);
+        final LeaseTerm.Takeover takeover = new LeaseTerm.Takeover(
+                earlier.takeoverNs(),
+                isWatching() ? silenceNs + marginNs() : 0,
+                ofClients.onPrimary(earlier.terms(), rule, installed.capabilities()));
         rebase(installed.ringId(), startNs, hasPromises() ? Optional.of(takeover) : Optional.empty(), rule);
         final boolean isNew = !restsOnInstalledRing();
         primary = new PrimaryRing(installed.ringId(), status.members(), rule, hasPromises(), isMajorityEnough);
@@ -349,7 +362,10 @@ public final class Lease {
         if (nowNs >= longest.writeAtNs()) {
             out.add(new LeaseEffect.Store(longest.beginWrite()));
         }
-        if (!longest.isStored()) {
+        if (nowNs >= ofClients.onDisk().writeAtNs()) {
+            out.add(new LeaseEffect.StoreClientLease(ofClients.onDisk().beginWrite()));
+        }
+        if (!isOnDisk()) {
             return;
         }
         settings = wanted;
@@ -370,13 +386,17 @@ public final class Lease {
         }
         contributedSilenceNs = settings.silenceNs();
         promises.onContributed(installed.ringId().seq(), promisesByTokens(contributedSilenceNs), nowNs);
+        final long stoppedNs = Math.max(Math.max(earlier.takeoverNs(), promises.stoppedNs()), nowNs);
+        final long addedNs = ofClients.addedToTakeoverNs(installed.capabilities(), nowNs);
         final Terms own = new Terms(
                 settings.silenceNs(),
                 settings.patienceNs(),
                 settings.noticeNs(),
                 Math.max(forgottenUntilNs, nowNs) - nowNs,
                 Math.max(forgottenUntilNs + settings.tokenNs(), nowNs) - nowNs,
-                Math.max(Math.max(earlier.takeoverNs(), promises.stoppedNs()), nowNs) - nowNs);
+                (addedNs == 0 ? stoppedNs : Math.max(stoppedNs, forgottenUntilNs) + addedNs) - nowNs,
+                ofClients.promisedNs(),
+                ofClients.waitNs(nowNs));
         out.add(new LeaseEffect.Contribute(installed.ringId(), hasPromises() ? own.before(ownVotes) : ownVotes));
     }
 
@@ -390,7 +410,8 @@ public final class Lease {
             out.add(new LeaseEffect.Regroup(installed.ringId(), nowNs >= lapseNs()));
             phase = Phase.LAPSED;
         }
-        return Math.min(Math.min(lapseNs(), longest.writeAtNs()), isBound(nowNs) ? promises.keptNs() : Deadlines.NONE);
+        final long writeAtNs = Math.min(longest.writeAtNs(), ofClients.onDisk().writeAtNs());
+        return Math.min(Math.min(lapseNs(), writeAtNs), isBound(nowNs) ? promises.keptNs() : Deadlines.NONE);
     }
 
     /** When subscribers must learn that this node may have been excluded, long before it misses the token. */
@@ -525,7 +546,11 @@ public final class Lease {
 
     /** Whether this node could contribute to its ring if only the longest promise were on disk. */
     public boolean isWaitingForDisk() {
-        return votes.isPresent() && !longest.isStored();
+        return votes.isPresent() && !isOnDisk();
+    }
+
+    private boolean isOnDisk() {
+        return longest.isStored() && ofClients.onDisk().isStored();
     }
 
     /** The silence by which members are judged; 0 if this node has not set it, or its ring does not watch. */

@@ -12,6 +12,9 @@ public sealed interface LeaseEffect {
     /** Store the length of the longest promise, then call {@link Lease#onStored}. */
     record Store(long promiseNs) implements LeaseEffect {}
 
+    /** Store the longest lease of a client, then call {@link Lease#onClientLeaseStored}. */
+    record StoreClientLease(long leaseNs) implements LeaseEffect {}
+
     /** The changed timers may be promised now, so the other members can be told of them. */
     record AnnounceTimers() implements LeaseEffect {}
 

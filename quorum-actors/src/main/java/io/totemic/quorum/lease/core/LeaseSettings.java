@@ -14,6 +14,7 @@ import io.totemic.protocol.NodeId;
  * @param holdNs how long an idle ring holds the token; part of the margin
  * @param silenceNs {@code totemic.silence}; 0 if it is off
  * @param makesPromises false for a node that plays a build without them
+ * @param clientLeaseNs {@code totemic.client_lease}; 0 if the node is no keeper
  */
 public record LeaseSettings(
         NodeId self,
@@ -22,7 +23,8 @@ public record LeaseSettings(
         long marginNs,
         long holdNs,
         long silenceNs,
-        boolean makesPromises) {
+        boolean makesPromises,
+        long clientLeaseNs) {
 
     /** The margin on a ring that watches for silence. */
     public static final long SILENCE_MARGIN_NS = 1_000_000_000L;

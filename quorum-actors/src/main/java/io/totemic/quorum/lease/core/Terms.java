@@ -21,11 +21,21 @@ import java.util.Optional;
  * @param forgottenNs for how long promises of its previous process may still last
  * @param forgottenHoldersNs for how long holders that relied on them may still act
  * @param takeoverNs for how long holders on lost nodes may still act
+ * @param clientLeaseNs the longest lease of a client for which it will wait, even after a restart; 0 if it is missing
+ * @param clientWaitNs the longest such lease that may rely on it now; 0 if it is missing
  */
 public record Terms(
-        long silenceNs, long patienceNs, long noticeNs, long forgottenNs, long forgottenHoldersNs, long takeoverNs) {
+        long silenceNs,
+        long patienceNs,
+        long noticeNs,
+        long forgottenNs,
+        long forgottenHoldersNs,
+        long takeoverNs,
+        long clientLeaseNs,
+        long clientWaitNs) {
 
-    private static final int BYTES = 1 + 6 * Long.BYTES;
+    private static final int BYTES_MIN = 1 + 6 * Long.BYTES;
+    private static final int BYTES = BYTES_MIN + 2 * Long.BYTES;
 
     /** These terms, followed by the rest of a contribution. */
     public byte[] before(final byte[] votes) {
@@ -38,6 +48,8 @@ public record Terms(
                 .putLong(forgottenNs)
                 .putLong(forgottenHoldersNs)
                 .putLong(takeoverNs)
+                .putLong(clientLeaseNs)
+                .putLong(clientWaitNs)
                 .put(votes)
                 .array();
     }
@@ -47,9 +59,17 @@ public record Terms(
         if (lengthIn(contribution) == 0) {
             return Optional.empty();
         }
-        final ByteBuffer buffer = ByteBuffer.wrap(contribution, 1, BYTES - 1).order(ByteOrder.LITTLE_ENDIAN);
-        return Optional.of(
-                new Terms(time(buffer), time(buffer), time(buffer), time(buffer), time(buffer), time(buffer)));
+        final ByteBuffer buffer =
+                ByteBuffer.wrap(contribution, 1, lengthIn(contribution) - 1).order(ByteOrder.LITTLE_ENDIAN);
+        return Optional.of(new Terms(
+                time(buffer),
+                time(buffer),
+                time(buffer),
+                time(buffer),
+                time(buffer),
+                time(buffer),
+                time(buffer),
+                time(buffer)));
     }
 
     /** What follows the terms in a contribution; nothing if it is malformed. */
@@ -68,10 +88,10 @@ public record Terms(
 
     private static int lengthIn(final byte[] contribution) {
         final int length = contribution.length == 0 ? 0 : Byte.toUnsignedInt(contribution[0]);
-        return length >= BYTES && length <= contribution.length ? length : 0;
+        return length >= BYTES_MIN && length <= contribution.length ? length : 0;
     }
 
     private static long time(final ByteBuffer buffer) {
-        return Math.max(0, Math.min(buffer.getLong(), Pulse.TIME_MAX_NS));
+        return buffer.remaining() < Long.BYTES ? 0 : Math.max(0, Math.min(buffer.getLong(), Pulse.TIME_MAX_NS));
     }
 }

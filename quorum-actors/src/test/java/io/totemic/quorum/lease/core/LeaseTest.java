@@ -89,7 +89,7 @@ class LeaseTest {
         switch (input[0]) {
             case "start" -> {
                 settings = settings(1200, Long.parseLong(input[1]));
-                lease = new Lease(settings, Long.parseLong(input[2]) * MS, NodeId::value, nowNs);
+                lease = new Lease(settings, Long.parseLong(input[2]) * MS, 0, NodeId::value, nowNs);
                 lease.onTimeouts(settings.tokenNs(), settings.consensusNs());
                 detector = new FailureDetector(SELF, NodeId::value);
                 pulses = new Pulses(1, lease, detector);
@@ -133,7 +133,7 @@ class LeaseTest {
     }
 
     private static LeaseSettings settings(final long consensusMs, final long silenceMs) {
-        return new LeaseSettings(SELF, 1000 * MS, consensusMs * MS, 1400 * MS, 200 * MS, silenceMs * MS, true);
+        return new LeaseSettings(SELF, 1000 * MS, consensusMs * MS, 1400 * MS, 200 * MS, silenceMs * MS, true, 0);
     }
 
     private void install(final NodeSet members, final Capabilities capabilities, final long nowNs) {
@@ -156,7 +156,8 @@ class LeaseTest {
             final long silenceNs = withoutSilence.contains(member) ? 0 : settings.silenceNs();
             contributions.put(
                     member,
-                    new Terms(silenceNs, settings.patienceNs(), settings.noticeNs(), 0, 0, 0).before(new byte[0]));
+                    new Terms(silenceNs, settings.patienceNs(), settings.noticeNs(), 0, 0, 0, 0, 0)
+                            .before(new byte[0]));
         }
         lease.onSynchronised(contributions, nowNs);
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PromisesTest {
 
     private static final LeaseSettings OWN =
-            new LeaseSettings(NodeId.of(1), 1000 * MS, 1200 * MS, 500 * MS, 0, 0, true);
+            new LeaseSettings(NodeId.of(1), 1000 * MS, 1200 * MS, 500 * MS, 0, 0, true, 0);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

@@ -17,11 +17,12 @@ import java.util.function.Predicate;
  * @param lostAt the place at which a holder was removed because its node was lost: it may still act as holder.
  *     {@link Place#NONE} if nobody can
  * @param isLostAlone whether such a holder had the lock alone
+ * @param value what the holder has published under this token; null if it has not
  */
-record LockQueue(WaitingLine line, Place token, Place lostAt, boolean isLostAlone) {
+record LockQueue(WaitingLine line, Place token, Place lostAt, boolean isLostAlone, String value) {
 
     /** Nobody requests the lock. */
-    static final LockQueue FREE = new LockQueue(WaitingLine.EMPTY, Place.NONE, Place.NONE, false);
+    static final LockQueue FREE = new LockQueue(WaitingLine.EMPTY, Place.NONE, Place.NONE, false, null);
 
     /** Whether a lost holder may still act in a way that excludes this one. */
     boolean isContested(final boolean isShared) {
@@ -40,18 +41,18 @@ record LockQueue(WaitingLine line, Place token, Place lostAt, boolean isLostAlon
 
     /** The queue with one more request at its end. */
     LockQueue with(final Wish wish, final Place now) {
-        return new LockQueue(line.with(wish), line.isEmpty() ? now : token, lostAt, isLostAlone);
+        return new LockQueue(line.with(wish), line.isEmpty() ? now : token, lostAt, isLostAlone, value);
     }
 
     /** The queue without the request of this owner, which must be in it. */
     LockQueue without(final Owner owner, final Place now) {
         final boolean isHeldOn = !line.isHeldBy(owner) || line.holders() > 1;
-        return new LockQueue(line.without(owner), isHeldOn ? token : now, lostAt, isLostAlone);
+        return new LockQueue(line.without(owner), isHeldOn ? token : now, lostAt, isLostAlone, isHeldOn ? value : null);
     }
 
     /** The queue in which this sole holder shares the lock. The readers get a greater token than the writer had. */
     LockQueue downgraded(final Owner owner, final Place now) {
-        return new LockQueue(line.sharedBy(owner), now, lostAt, isLostAlone);
+        return new LockQueue(line.sharedBy(owner), now, lostAt, isLostAlone, null);
     }
 
     /** The queue without the requests of lost nodes; the same object if there are none. */
@@ -67,13 +68,19 @@ record LockQueue(WaitingLine line, Place token, Place lostAt, boolean isLostAlon
                 WaitingLine.of(left),
                 stayed > 0 ? token : now,
                 isAnyLost ? now : lostAt,
-                isLostAlone || (isAnyLost && !line.isShared()));
+                isLostAlone || (isAnyLost && !line.isShared()),
+                stayed > 0 ? value : null);
     }
 
     /** The queue when all holders that were lost up to {@code until} have certainly stopped. */
     LockQueue settle(final Place until) {
         return lostAt.equals(Place.NONE) || lostAt.compareTo(until) > 0
                 ? this
-                : new LockQueue(line, token, Place.NONE, false);
+                : new LockQueue(line, token, Place.NONE, false, value);
+    }
+
+    /** The queue with this published value, or with null for none. */
+    LockQueue showing(final String published) {
+        return new LockQueue(line, token, lostAt, isLostAlone, published);
     }
 }

@@ -20,6 +20,9 @@ public final class TableCodec {
 
     private static final int HEADER_BYTES = 3 * Long.BYTES;
 
+    /** Needs capability 39. */
+    private static final int HAS_VALUE = 2;
+
     private TableCodec() {}
 
     /** The state as bytes. */
@@ -32,7 +35,11 @@ public final class TableCodec {
             buffer.putInt(name.length).put(name);
             put(buffer, queue.token());
             put(buffer, queue.lostAt());
-            buffer.put((byte) (queue.isLostAlone() ? 1 : 0));
+            buffer.put((byte) ((queue.isLostAlone() ? 1 : 0) | (queue.value() == null ? 0 : HAS_VALUE)));
+            if (queue.value() != null) {
+                final byte[] value = queue.value().getBytes(StandardCharsets.UTF_8);
+                buffer.putInt(value.length).put(value);
+            }
             buffer.putInt(queue.line().size());
             for (final Wish wish : queue.line().stream().toList()) {
                 buffer.putInt(wish.owner().replica().node().value())
@@ -61,13 +68,14 @@ public final class TableCodec {
             final String key = string(buffer, buffer.getInt());
             final Place token = token(buffer);
             final Place lostAt = token(buffer);
-            final boolean isLostAlone = buffer.get() != 0;
+            final int flags = buffer.get();
+            final String value = (flags & HAS_VALUE) == 0 ? null : string(buffer, buffer.getInt());
             final List<Wish> wishes = new ArrayList<>();
             for (int left = buffer.getInt(); left > 0; left--) {
                 final GroupMember replica = new GroupMember(new NodeId(buffer.getInt()), buffer.getInt());
                 wishes.add(new Wish(new Owner(replica, buffer.getLong()), buffer.get() != 0));
             }
-            queues.put(key, new LockQueue(WaitingLine.of(wishes), token, lostAt, isLostAlone));
+            queues.put(key, new LockQueue(WaitingLine.of(wishes), token, lostAt, (flags & 1) != 0, value));
         }
         return TableState.received(queues, life, pastUntil);
     }

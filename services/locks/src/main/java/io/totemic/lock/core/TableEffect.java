@@ -62,6 +62,14 @@ public sealed interface TableEffect {
         }
     }
 
+    /** Have the replicas show this value while the owner holds the lock under this token, and pass on the answer. */
+    record AskPublish(long requestNumber, String key, Place token, String value) implements TableEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.askPublish(this);
+        }
+    }
+
     /** Notify the replicas that all holders that were lost up to a place have stopped, and pass on the answer. */
     record AskSettle(Place until) implements TableEffect {
         @Override
@@ -100,6 +108,9 @@ public sealed interface TableEffect {
 
         /** See {@link AskDowngrade}. */
         void askDowngrade(AskDowngrade effect);
+
+        /** See {@link AskPublish}. */
+        void askPublish(AskPublish effect);
 
         /** See {@link AskSettle}. */
         void askSettle(AskSettle effect);

@@ -11,8 +11,10 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -61,6 +63,15 @@ public final class TableRequests {
 
         private boolean isDowngrading;
 
+        /** Null unless the request is that of a guest. */
+        private Owner guest;
+
+        /** Whether an earlier host has granted it, so that it must not be made anew. */
+        private boolean wasHeld;
+
+        /** What the holder wants to show; null for nothing. */
+        private String value;
+
         private Request(final String key, final boolean isShared, final boolean isPatient) {
             this.key = key;
             this.isShared = isShared;
@@ -76,6 +87,9 @@ public final class TableRequests {
     /** The requests to compare again after a pause, the one that has waited longest first. */
     private final Set<Long> postponed = new LinkedHashSet<>();
 
+    /** The guests that this node hosts, and for each the numbers of its requests. */
+    private final Map<GroupMember, Map<Owner, Long>> guests = new HashMap<>();
+
     private GroupMember self;
     private TableState state = TableState.EMPTY;
     private Place compared = Place.NONE;
@@ -86,6 +100,7 @@ public final class TableRequests {
     private boolean isSettling;
     private boolean isLeaving;
     private boolean canDowngrade;
+    private boolean canPublish;
     private long numbers;
 
     /** The number of the last request that was made before the end of a start. */
@@ -110,13 +125,106 @@ public final class TableRequests {
             final boolean isOfClient,
             final Effects<TableEffect> out) {
         final long number = ++numbers | (isOfClient ? Owner.OF_CLIENT : 0);
-        requests.put(number, new Request(key, isShared, isPatient));
+        return add(number, new Request(key, isShared, isPatient), out);
+    }
+
+    private long add(final long number, final Request request, final Effects<TableEffect> out) {
+        requests.put(number, request);
         if (isInForce) {
             compare(number, out);
-        } else if (!isAgreeing && !isPatient) {
+        } else if (!isAgreeing && !request.isPatient) {
             end(number, Notice.SUSPENDED_TABLE, out);
         }
         return number;
+    }
+
+    /**
+     * The same for a guest, which may be in the queue from an earlier host. No other request may have this owner.
+     *
+     * @param wasHeld whether its client has been granted the lock
+     */
+    public long onAcquire(
+            final String key,
+            final boolean isShared,
+            final boolean isPatient,
+            final Owner guest,
+            final boolean wasHeld,
+            final Effects<TableEffect> out) {
+        final Request request = new Request(key, isShared, isPatient || wasHeld);
+        request.wasHeld = wasHeld;
+        return add(numberFor(request, guest), request, out);
+    }
+
+    private long numberFor(final Request request, final Owner guest) {
+        request.guest = guest;
+        guests.computeIfAbsent(guest.replica(), absent -> new HashMap<>()).put(guest, ++numbers);
+        return numbers;
+    }
+
+    /** All requests that the client of this guest still wants have been added, so any others are released. */
+    public void onGuestListed(final GroupMember guest, final Effects<TableEffect> out) {
+        guests.putIfAbsent(guest, new HashMap<>());
+        for (final Map.Entry<String, Owner> found : state.requestsOf(guest)) {
+            recall(found.getKey(), found.getValue());
+            compareIfInForce(numberOf(found.getValue()), out);
+        }
+    }
+
+    /** This node no longer hosts the guest, and forgets its requests without releasing them. Returns their numbers. */
+    public List<Long> onGuestGone(final GroupMember guest) {
+        final List<Long> gone =
+                guests.getOrDefault(guest, Map.of()).values().stream().sorted().toList();
+        guests.remove(guest);
+        gone.forEach(requests::remove);
+        return gone;
+    }
+
+    /** Who stands in the queue for this request. */
+    public Owner ownerOf(final long number) {
+        final Request request = requests.get(number);
+        return request == null || request.guest == null ? new Owner(self, number) : request.guest;
+    }
+
+    /** Whether a request of this guest has this owner, even one that is being released. */
+    public boolean isKnown(final Owner guest) {
+        return numberOf(guest) != 0;
+    }
+
+    /** 0, which no request has, for an owner at another node. */
+    private long numberOf(final Owner owner) {
+        return owner.replica().equals(self)
+                ? owner.requestNumber()
+                : guests.getOrDefault(owner.replica(), Map.of()).getOrDefault(owner, 0L);
+    }
+
+    private boolean isHere(final Owner owner) {
+        return owner.replica().equals(self) || guests.containsKey(owner.replica());
+    }
+
+    private void remove(final long number) {
+        final Request request = requests.remove(number);
+        if (request.guest != null) {
+            guests.get(request.guest.replica()).remove(request.guest);
+        }
+    }
+
+    /** Whether all replicas on the ring can show a value. Until they can, it is kept back. */
+    public void onCanPublish(final boolean isUnderstood) {
+        canPublish = isUnderstood;
+    }
+
+    /** The holder wants to show this value. */
+    public void onPublish(final long number, final String value, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        if (request != null) {
+            request.value = value;
+            compareIfInForce(number, out);
+        }
+    }
+
+    /** Whether the request shares its lock, so that a downgrade has nothing to do. */
+    public boolean isShared(final long number) {
+        return requests.containsKey(number) && requests.get(number).isShared;
     }
 
     /** Withdraws a request, or releases the lock. */
@@ -201,8 +309,7 @@ public final class TableRequests {
 
     private Notice obstacleOf(final long number, final Request request) {
         final LockQueue queue = state.queue(request.key);
-        final boolean isUnanswered =
-                !queue.line().contains(new Owner(self, number)) && queue.isFreeFor(request.isShared);
+        final boolean isUnanswered = !queue.line().contains(ownerOf(number)) && queue.isFreeFor(request.isShared);
         return isUnanswered ? Notice.SUSPENDED_TABLE : busyOrTakeover(request);
     }
 
@@ -341,7 +448,7 @@ public final class TableRequests {
 
     /** Whether the state with an answered release is still to come, so that a comparison would only repeat it. */
     private boolean isReleaseOnItsWay(final long number, final Request request) {
-        return !request.isInterrupted && state.queue(request.key).line().contains(new Owner(self, number));
+        return !request.isInterrupted && state.queue(request.key).line().contains(ownerOf(number));
     }
 
     private void compareLater(final long number, final Effects<TableEffect> out) {
@@ -376,9 +483,9 @@ public final class TableRequests {
         final TreeSet<Long> concerned = new TreeSet<>();
         final TreeSet<String> withNewsForHolders = new TreeSet<>();
         for (final LastChanges.Touched touched : changes) {
-            if (touched.owner().replica().equals(self)) {
+            if (isHere(touched.owner())) {
                 recall(touched.key(), touched.owner());
-                concerned.add(touched.owner().requestNumber());
+                concerned.add(numberOf(touched.owner()));
             }
             if (touched.isNewsForHolders()) {
                 withNewsForHolders.add(touched.key());
@@ -386,20 +493,20 @@ public final class TableRequests {
         }
         withNewsForHolders.stream()
                 .flatMap(key -> state.queue(key).line().holderStream())
-                .filter(owner -> owner.replica().equals(self))
-                .forEach(owner -> concerned.add(owner.requestNumber()));
+                .filter(this::isHere)
+                .forEach(owner -> concerned.add(numberOf(owner)));
         concerned.forEach(number -> compare(number, out));
     }
 
     /** Takes a request up again whose owner withdrew it before the replicas had it, so that it is released. */
     private void recall(final String key, final Owner owner) {
-        if (owner.replica().equals(self)
-                && !requests.containsKey(owner.requestNumber())
+        if (isHere(owner)
+                && !requests.containsKey(numberOf(owner))
                 && state.queue(key).line().contains(owner)) {
             RareBranch.FORGOTTEN_REQUEST_FOUND.reach();
             final Request forgotten = new Request(key, false, true);
             forgotten.stage = Stage.OVER;
-            requests.put(owner.requestNumber(), forgotten);
+            requests.put(owner.replica().equals(self) ? owner.requestNumber() : numberFor(forgotten, owner), forgotten);
         }
     }
 
@@ -419,10 +526,10 @@ public final class TableRequests {
             case WAITING -> compareWaiting(number, request, queue, out);
             case HOLDING, SUSPENDED -> compareGranted(number, request, queue, out);
             case RELEASING, OVER -> {
-                if (queue.line().contains(new Owner(self, number))) {
+                if (queue.line().contains(ownerOf(number))) {
                     ask(request, new TableEffect.AskRelease(number, request.key), out);
                 } else if (!request.isAsking) {
-                    requests.remove(number);
+                    remove(number);
                     if (request.stage == Stage.RELEASING) {
                         out.add(new TableEffect.Tell(number, Notice.RELEASED, null));
                     }
@@ -433,7 +540,12 @@ public final class TableRequests {
 
     private void compareWaiting(
             final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
-        final Owner owner = new Owner(self, number);
+        final Owner owner = ownerOf(number);
+        if (request.wasHeld && !queue.line().isHeldBy(owner)) {
+            end(number, Notice.LOST, out);
+            compare(number, out);
+            return;
+        }
         if (!queue.line().contains(owner)) {
             if (request.isPatient || !state.isStarting()) {
                 ask(request, new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient), out);
@@ -441,6 +553,8 @@ public final class TableRequests {
             return;
         }
         request.hasArrived = true;
+        // An earlier host may have downgraded it.
+        request.isShared |= request.wasHeld && queue.line().isShared();
         if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared)) {
             hold(number, request, queue, out);
         } else if (!request.isPatient && !state.isStarting()) {
@@ -451,7 +565,7 @@ public final class TableRequests {
 
     private void compareGranted(
             final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
-        final boolean isHeld = queue.line().isHeldBy(new Owner(self, number));
+        final boolean isHeld = queue.line().isHeldBy(ownerOf(number));
         final boolean isDowngraded =
                 isHeld && request.isDowngrading && queue.line().isShared();
         if (isDowngraded) {
@@ -476,6 +590,7 @@ public final class TableRequests {
         if (request.isDowngrading && canDowngrade) {
             ask(request, new TableEffect.AskDowngrade(number, request.key, request.token), out);
         }
+        publishIfDue(number, request, queue, out);
     }
 
     private void hold(final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
@@ -484,6 +599,14 @@ public final class TableRequests {
         request.isWanted = false;
         out.add(new TableEffect.Tell(number, Notice.GRANTED, queue.token()));
         tellWanted(number, request, queue, out);
+        publishIfDue(number, request, queue, out);
+    }
+
+    private void publishIfDue(
+            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
+        if (canPublish && request.value != null && !request.value.equals(queue.value())) {
+            ask(request, new TableEffect.AskPublish(number, request.key, request.token, request.value), out);
+        }
     }
 
     /** Once for each time that somebody begins to wait while nobody else does. */
@@ -504,7 +627,7 @@ public final class TableRequests {
         out.add(new TableEffect.Tell(number, notice, null));
         if (!request.isAsking && !isInForce) {
             // Whatever may still arrive at the replicas is found there when the table is in force again.
-            requests.remove(number);
+            remove(number);
         }
     }
 

@@ -116,7 +116,7 @@ public final class TableState {
     }
 
     /** Until when anybody may have been granted any lock in an earlier life; {@link Place#NONE} if that is over. */
-    Place pastUntil() {
+    public Place pastUntil() {
         return pastUntil;
     }
 
@@ -143,6 +143,21 @@ public final class TableState {
         return queue(key).line().stream()
                 .map(wish -> wish.owner().replica().node())
                 .toList();
+    }
+
+    /** The replicas and guests that hold this lock, followed by those that wait. */
+    public List<GroupMember> owners(final String key) {
+        return queue(key).line().stream().map(wish -> wish.owner().replica()).toList();
+    }
+
+    /** Whether the holders of this lock may act, because no earlier holder can. */
+    public boolean isGranted(final String key) {
+        return !queue(key).line().isEmpty() && isUncontested(queue(key), isShared(key));
+    }
+
+    /** What the holder of this lock has published. */
+    public Optional<String> value(final String key) {
+        return Optional.ofNullable(queue(key).value());
     }
 
     /** The keys whose queues have changed after {@code seen}; empty if any may have. */
@@ -248,6 +263,42 @@ public final class TableState {
         return new Changed(isHeldAlone ? after(key, owner, before.downgraded(owner, now), now) : this, Outcome.QUEUED);
     }
 
+    /** The table in which the holder under this token shows this value. Unchanged if the lock has passed on. */
+    public Changed publish(
+            final String key, final Owner owner, final Place token, final String value, final Place now) {
+        final LockQueue before = queue(key);
+        final boolean isHeld = before.line().isHeldBy(owner) && before.token().equals(token);
+        return new Changed(isHeld ? after(key, owner, before.showing(value), now) : this, Outcome.QUEUED);
+    }
+
+    /** The table without published values, which older builds cannot read. */
+    public TableState withoutValues() {
+        TableState all = this;
+        for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
+            all = each.getValue().value() == null
+                    ? all
+                    : all.with(each.getKey(), each.getValue().showing(null), recent);
+        }
+        return all;
+    }
+
+    /** The table without the requests of a guest whose leases are all over, so its locks pass on at once. */
+    public TableState without(final GroupMember guest, final Place now) {
+        TableState all = this;
+        for (final Map.Entry<String, Owner> request : requestsOf(guest)) {
+            all = all.release(request.getKey(), request.getValue(), now).state();
+        }
+        return all;
+    }
+
+    /** The key and the owner of each request of this replica or guest. */
+    List<Map.Entry<String, Owner>> requestsOf(final GroupMember member) {
+        final List<Map.Entry<String, Owner>> found = new ArrayList<>();
+        queues.forEach(
+                (key, queue) -> queue.line().ownersAt(member).forEach(owner -> found.add(Map.entry(key, owner))));
+        return found;
+    }
+
     /** The table without the owners at replicas that have not stayed. */
     public TableState retain(final SortedSet<GroupMember> stayed, final Place now) {
         final TableState all = replaceAll(queue -> queue.retain(owner -> stayed.contains(owner.replica()), now), now);
@@ -322,13 +373,20 @@ public final class TableState {
                 ? 0
                 : QUEUE_BYTES
                         + 3L * key.length()
+                        + valueBytesOf(queue)
                         + (long) WISH_BYTES * queue.line().size();
+    }
+
+    private static long valueBytesOf(final LockQueue queue) {
+        return queue.value() == null ? 0 : Integer.BYTES + 3L * queue.value().length();
     }
 
     private static long heapBytesOf(final String key, final LockQueue queue) {
         return queue.isForgettable()
                 ? 0
-                : heapBytesOfRequest(key) + WISH_HEAP_BYTES * (queue.line().size() - 1L);
+                : heapBytesOfRequest(key)
+                        + valueBytesOf(queue)
+                        + WISH_HEAP_BYTES * (queue.line().size() - 1L);
     }
 
     /** A table that was received. */

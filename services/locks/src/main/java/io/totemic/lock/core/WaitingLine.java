@@ -4,10 +4,12 @@
  */
 package io.totemic.lock.core;
 
+import io.totemic.protocol.group.GroupMember;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
@@ -85,6 +87,12 @@ final class WaitingLine {
 
     boolean contains(final Owner owner) {
         return tickets.containsKey(owner);
+    }
+
+    /** The owners in this line that belong to this replica or guest. */
+    Set<Owner> ownersAt(final GroupMember member) {
+        return tickets.subMap(new Owner(member, Long.MIN_VALUE), true, new Owner(member, Long.MAX_VALUE), true)
+                .keySet();
     }
 
     boolean isHeldBy(final Owner owner) {

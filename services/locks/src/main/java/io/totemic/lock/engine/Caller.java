@@ -144,6 +144,11 @@ final class Caller implements LockGrant {
     }
 
     @Override
+    public void publish(final String value) {
+        table.tell(new TableSignal.Publish(this, value));
+    }
+
+    @Override
     public boolean isReleased() {
         return isReleased.get();
     }
@@ -217,6 +222,15 @@ final class Caller implements LockGrant {
         if (tenure != null) {
             tenure = current;
         }
+    }
+
+    /** The table forgets the request, because its guest is no longer hosted here. */
+    void onDetached() {
+        tenure = null;
+        if (grants.get() == 0) {
+            call.answer(() -> new Locks.NotHeld(Reason.NOT_SERVING, "the session has left this node"));
+        }
+        over.complete(Done.getInstance());
     }
 
     /** The lock will never be held again. */

@@ -6,6 +6,8 @@ package io.totemic.lock.engine;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,6 +19,8 @@ public record LockQueues(Object state, Integer size, Function<String, Stream<Que
     /**
      * A lock, with the node of each request.
      *
+     * @param clients for each holder and then each waiter, its session if it is a client that has one in the table
+     * @param value what the holder has published
      * @param sinceMs when this replica applied the grant; empty if the grant came with the state
      */
     public record QueuedLock(
@@ -25,5 +29,27 @@ public record LockQueues(Object state, Integer size, Function<String, Stream<Que
             String token,
             List<NodeId> holders,
             List<NodeId> waiters,
-            Optional<Long> sinceMs) {}
+            List<Optional<GuestView>> clients,
+            Optional<String> value,
+            Optional<Long> sinceMs) {
+
+        /** One that only nodes can request. */
+        QueuedLock(
+                final String key,
+                final boolean isShared,
+                final String token,
+                final List<NodeId> holders,
+                final List<NodeId> waiters,
+                final Optional<Long> sinceMs) {
+            this(
+                    key,
+                    isShared,
+                    token,
+                    holders,
+                    waiters,
+                    Collections.nCopies(holders.size() + waiters.size(), Optional.empty()),
+                    Optional.empty(),
+                    sinceMs);
+        }
+    }
 }

@@ -22,6 +22,8 @@ import io.totemic.replicated.engine.Absences;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.replicated.engine.Request;
+import io.totemic.spi.GuestCall;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -99,6 +101,10 @@ final class LockReplica<S, C, R> {
                 .subscribe(context.messageAdapter(
                         VoteQuorum.VerdictChanged.class,
                         verdict -> forWatch.apply(new RingWatch.VerdictReceived(verdict))));
+    }
+
+    static <S, R> Signal<S, R> signalOf(final GuestRequest request) {
+        return new ForClient<>(ReplicaClient.signalOf(request));
     }
 
     void on(final Signal<S, R> signal) {
@@ -185,12 +191,18 @@ final class LockReplica<S, C, R> {
 
     /** The result is null if the change may not have been made. A replica that has ended is not asked. */
     void ask(final C change, final Consumer<R> onResult) {
+        ask(change, Optional.empty(), onResult);
+    }
+
+    /** The same, for a guest if there is one. */
+    void ask(final C change, final Optional<GuestCall> guest, final Consumer<R> onResult) {
         if (observed.ended().isEmpty()) {
             client.add(new Request.Fixed<>(
                     change,
                     0,
                     true,
                     LockScope.NONE,
+                    guest,
                     answer -> onResult.accept(answer instanceof Done<R> done ? done.result() : null)));
         }
     }

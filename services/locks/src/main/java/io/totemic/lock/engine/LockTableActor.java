@@ -10,6 +10,7 @@ import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
+import io.totemic.lock.Leader;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Acquire;
@@ -19,6 +20,7 @@ import io.totemic.lock.LockTable.GetState;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.lock.LockTable.Release;
+import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableEffect;
 import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableRequests;
@@ -43,6 +45,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
@@ -63,6 +66,7 @@ import java.util.TreeMap;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -89,8 +93,36 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private static final String NOT_IN_FORCE = "the lock table is not in force yet";
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
-    /** A request, either of an actor or of a caller. */
-    private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient) {}
+    /** A request, either of an actor or of a caller. The lock of a guest neither guards nor holds up this node. */
+    private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient, boolean isOfGuest) {}
+
+    private final class ForGuests implements HostedGuests.Table {
+        @Override
+        public void add(final TableSignal.OfGuest request, final Owner owner) {
+            final Call call = request.call();
+            if (requests.isKnown(owner) || call.caller().isReleased()) {
+                call.caller().onDetached();
+                return;
+            }
+            final String key = call.caller().key();
+            final long number = requests.onAcquire(
+                    key, call.mode() == Mode.SHARED, isPatient(call.patience()), owner, request.wasHeld(), effects);
+            call.caller().onAccepted(await(number, new Claim(key, null, call.caller(), true, true), call.patience()));
+        }
+
+        @Override
+        public void onListed(final GroupMember guest) {
+            requests.onGuestListed(guest, effects);
+        }
+
+        @Override
+        public void onGone(final GroupMember guest) {
+            for (final long number : requests.onGuestGone(guest)) {
+                timers.cancel(number);
+                Optional.ofNullable(claims.remove(number)).ifPresent(claim -> claim.caller.onDetached());
+            }
+        }
+    }
 
     private final String name;
     private final TimerScheduler<Command> timers;
@@ -109,12 +141,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Effects<TableEffect> effects = new Effects<>();
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
+    private final HostedGuests guests = new HostedGuests(new ForGuests());
     private final RingWatch<?> watch;
     private final TableRoom room;
     private final ReplicaRegistry.Delay readiness;
     private Optional<Consumer<TableCalls.Snapshot>> watcher = Optional.empty();
     private TableCalls.Snapshot shown = TableCalls.Snapshot.UNKNOWN;
-    private Caller.Tenure tenure;
+    private volatile Caller.Tenure tenure;
 
     private boolean isMemberWatched;
 
@@ -148,6 +181,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final var type = LockReplica.typeOf(LockEngine.TABLES.groupOf(name), new LockTableMachine(), codecs);
         replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
         watch = replica.watch;
+        replica.client.reception().onChanged(guests::onChanged);
+        replica.client.reception().countOnlyWhile(watch::isSettled);
     }
 
     @Override
@@ -169,6 +204,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void end(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
+        replica.client.reception().end(reason);
         callers().forEach(Caller::onTableEnded);
         requests.onStopped(effects);
         applyEffects();
@@ -180,6 +216,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private void vacate(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
+        replica.client.reception().end(reason);
         callers().forEach(Caller::onTableEnded);
         replica.writes.onClosing();
         requests.onLeaving(effects);
@@ -232,11 +269,24 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             get.client().accept(stateOf(get.key()));
         } else if (message instanceof Call call) {
             onCall(call);
+        } else if (message instanceof TableSignal.OfGuest request) {
+            guests.onRequest(request);
+        } else if (message instanceof TableSignal.Listed listed) {
+            guests.onListed(listed.visit());
+        } else if (message instanceof TableSignal.Publish publish) {
+            if (isOpen(publish.caller())) {
+                requests.onPublish(publish.caller().number(), publish.value(), effects);
+            }
+        } else if (message instanceof TableSignal.CallLeader call) {
+            tellLeader(call.client());
         } else if (message instanceof Withdraw withdrawn) {
             withdraw(withdrawn.caller());
 
         } else {
             onLifeCycle(message);
+        }
+        if (watch.standing() == RingWatch.Standing.IN_FORCE) {
+            guests.admit(() -> tenure.isInForce());
         }
         applyEffects();
         replica.updateWrites();
@@ -303,7 +353,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final Caller caller = call.caller();
         if (ended.isEmpty()) {
             final boolean isOfClient = call.origin() == TableSignal.Origin.CLIENT;
-            caller.onAccepted(add(new Claim(caller.key(), null, caller, isOfClient), call.mode(), call.patience()));
+            caller.onAccepted(
+                    add(new Claim(caller.key(), null, caller, isOfClient, false), call.mode(), call.patience()));
             if (call.origin() == TableSignal.Origin.PEKKO_LEASE
                     && !call.patience().isZero()
                     && isTimed(call.patience())) {
@@ -348,12 +399,22 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
         numbers.put(
                 acquire.key(),
-                add(new Claim(acquire.key(), acquire.owner(), null, false), acquire.mode(), acquire.patience()));
+                add(new Claim(acquire.key(), acquire.owner(), null, false, false), acquire.mode(), acquire.patience()));
     }
 
     private long add(final Claim claim, final Mode mode, final Duration patience) {
-        final boolean isPatient = patience == null || !patience.isZero();
-        final long number = requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient, claim.isOfClient, effects);
+        return await(
+                requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient(patience), claim.isOfClient, effects),
+                claim,
+                patience);
+    }
+
+    private static boolean isPatient(final Duration patience) {
+        return patience == null || !patience.isZero();
+    }
+
+    private long await(final long number, final Claim claim, final Duration patience) {
+        final boolean isPatient = isPatient(patience);
         claims.put(number, claim);
         if (isTimed(patience)) {
             final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
@@ -387,7 +448,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (isOpen) {
             requests.onDowngrade(caller.number(), effects);
         }
-        if (!isOpen || !canDowngrade() || watch.standing() == RingWatch.Standing.SUSPENDED) {
+        if (!isOpen
+                || requests.isShared(caller.number())
+                || !canDowngrade()
+                || watch.standing() == RingWatch.Standing.SUSPENDED) {
             caller.onDowngradeOver();
         }
     }
@@ -424,9 +488,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 final View<TableState> view = replica.view();
                 final Effects<TableEffect> compared = new Effects<>();
                 requests.onCanDowngrade(canDowngrade());
+                requests.onCanPublish(ringHas(Capability.LASTING_SESSIONS));
                 requests.onState(view.state(), view.place(), view.self(), compared);
                 watch.onClientLost(view.state().clientLostAt());
-                if (watch.isSettled()) {
+                if (watch.isSettled() && !awaitsClients(view.state())) {
                     requests.onSettled(effects);
                 }
                 // The end of the takeover delay goes before the requests that it would have refused.
@@ -457,6 +522,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
+    /** A table that has begun anew has forgotten its guests, which may still have leases. */
+    private boolean awaitsClients(final TableState state) {
+        return state.isStarting() && ProxyLock.isOpenToClients(name) && !watch.hasOutwaitedClients(state.pastUntil());
+    }
+
     /** Why a free lock could be refused although the replica serves; empty if it is granted, even after a wait. */
     private String whyNotReady() {
         return isOpening || watch.standing() == RingWatch.Standing.IN_FORCE
@@ -484,8 +554,23 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             return new LockTable.State(Role.SUSPENDED, List.of(), 0);
         }
 
-        final List<NodeId> holders = view.state().holders(key);
+        final List<NodeId> holders = view.state().owners(key).stream()
+                .limit(view.state().holders(key).size())
+                .map(replica.client.reception()::nodeOf)
+                .toList();
         return new LockTable.State(replica.role(), holders, view.state().requests(key) - holders.size());
+    }
+
+    private void tellLeader(final Consumer<Supplier<Optional<Leader>>> client) {
+        if (watch.standing() == RingWatch.Standing.IN_FORCE) {
+            final var leader = Leaders.in(replica.view().state(), replica.client.reception());
+            NodeServices.of(node)
+                    .configured()
+                    .exceptionally(ended -> List.of())
+                    .thenAccept(nodes -> client.accept(() -> leader.apply(nodes)));
+        } else {
+            client.accept(Leaders.unknown(whyNotServing()));
+        }
     }
 
     @Override
@@ -512,12 +597,22 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     @Override
+    public void askPublish(final TableEffect.AskPublish effect) {
+        ask(new Change(Kind.PUBLISH, effect.requestNumber(), effect.key(), effect.token(), effect.value()));
+    }
+
+    @Override
     public void askSettle(final TableEffect.AskSettle effect) {
         ask(new Change(Kind.SETTLE, 0, "", effect.until()));
     }
 
+    /** The replicas know the request of a guest by another number than this node does. */
     private void ask(final Change change) {
-        replica.ask(change, outcome -> onAnswered(new Answered(change.requestNumber(), outcome)));
+        final Owner owner = requests.ownerOf(change.requestNumber());
+        replica.ask(
+                new Change(change.kind(), owner.requestNumber(), change.key(), change.until(), change.value()),
+                guests.senderOf(owner),
+                outcome -> onAnswered(new Answered(change.requestNumber(), outcome)));
     }
 
     @Override
@@ -536,7 +631,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             replica.writes.onOver(effect.requestNumber(), effect.notice() == Notice.LOST);
             forget(effect.requestNumber(), claim);
         }
-        if (effect.notice() == Notice.GRANTED) {
+        if (effect.notice() == Notice.GRANTED && !claim.isOfGuest) {
             replica.writes.onGranted(effect.requestNumber());
             holders.onGranted(effect.requestNumber(), claim.owner);
         }
@@ -548,16 +643,17 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private Event notServing(final String key) {
-        return new LockTable.NotGranted(
-                key,
-                Reason.NOT_SERVING,
-                ended.isEmpty()
-                        ? NodeServices.of(node)
-                                .registry()
-                                .reasonOf(LockEngine.TABLES.groupOf(name))
-                                .or(watch::delayOfLease)
-                                .orElse("the ring has not confirmed the request in time")
-                        : ended.orElseThrow().explanation());
+        return new LockTable.NotGranted(key, Reason.NOT_SERVING, whyNotServing());
+    }
+
+    private String whyNotServing() {
+        return ended.isEmpty()
+                ? NodeServices.of(node)
+                        .registry()
+                        .reasonOf(LockEngine.TABLES.groupOf(name))
+                        .or(watch::delayOfLease)
+                        .orElse("the ring has not confirmed the request in time")
+                : ended.orElseThrow().explanation();
     }
 
     private Event eventOf(final String key, final TableEffect.Tell effect) {

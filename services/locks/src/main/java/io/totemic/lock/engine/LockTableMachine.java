@@ -12,21 +12,25 @@ import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.memory.Footprint;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
-import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The replicated state machine of a lock table, with its codecs. */
-final class LockTableMachine
-        implements GrantingMachine, InspectableMachine<TableState, LockTableMachine.Change, Outcome> {
+final class LockTableMachine implements GrantingMachine, HostingMachine<TableState, LockTableMachine.Change, Outcome> {
 
     private static final Footprint.WhenFull WHEN_FULL =
             new Footprint.WhenFull(false, true, "new requests are refused: release locks, or use more tables");
@@ -46,7 +50,10 @@ final class LockTableMachine
         /** All holders that were lost up to a place have stopped. */
         SETTLE(6),
         /** Share the lock that is held alone; needs {@link io.totemic.protocol.Capability#LOCK_DOWNGRADES}. */
-        DOWNGRADE(7);
+        DOWNGRADE(7),
+
+        /** Show a value while the lock is held; needs {@link io.totemic.protocol.Capability#LASTING_SESSIONS}. */
+        PUBLISH(8);
 
         private final int code;
 
@@ -69,19 +76,28 @@ final class LockTableMachine
      *
      * @param requestNumber of the owner on the sending replica; 0 for {@link Kind#SETTLE}
      * @param key of the lock; empty for {@link Kind#SETTLE}
-     * @param until for {@link Kind#SETTLE}; for {@link Kind#DOWNGRADE} the token of the holder
+     * @param until for {@link Kind#SETTLE}; for a downgrade or a value, the token of the holder
+     * @param value empty except for {@link Kind#PUBLISH}, in which it precedes the key, after its length as an i32
      */
-    record Change(Kind kind, long requestNumber, String key, Place until) {}
+    record Change(Kind kind, long requestNumber, String key, Place until, String value) {
+
+        Change(final Kind kind, final long requestNumber, final String key, final Place until) {
+            this(kind, requestNumber, key, until, "");
+        }
+    }
 
     static final PayloadCodec<Change> CHANGES = new PayloadCodec<>() {
         @Override
         public byte[] encode(final Change change) {
             final byte[] key = change.key.getBytes(StandardCharsets.UTF_8);
-            return ByteBuffer.allocate(1 + 3 * Long.BYTES + key.length)
+            final byte[] value = change.value.getBytes(StandardCharsets.UTF_8);
+            final int valueBytes = change.kind == Kind.PUBLISH ? Integer.BYTES + value.length : 0;
+            final ByteBuffer buffer = ByteBuffer.allocate(1 + 3 * Long.BYTES + valueBytes + key.length)
                     .put((byte) change.kind.code)
                     .putLong(change.requestNumber)
                     .putLong(change.until.life())
-                    .putLong(change.until.index())
+                    .putLong(change.until.index());
+            return (valueBytes == 0 ? buffer : buffer.putInt(value.length).put(value))
                     .put(key)
                     .array();
         }
@@ -95,8 +111,19 @@ final class LockTableMachine
             final Kind kind = Kind.of(buffer.get());
             final long requestNumber = buffer.getLong();
             final Place until = new Place(buffer.getLong(), buffer.getLong());
-            final String key = StandardCharsets.UTF_8.decode(buffer).toString();
-            return new Change(kind, requestNumber, key, until);
+            final String value = kind == Kind.PUBLISH ? takeValue(buffer) : "";
+            return new Change(
+                    kind, requestNumber, StandardCharsets.UTF_8.decode(buffer).toString(), until, value);
+        }
+
+        private String takeValue(final ByteBuffer buffer) {
+            final int length = buffer.remaining() < Integer.BYTES ? -1 : buffer.getInt();
+            if (length < 0 || length > buffer.remaining()) {
+                throw new UnreadableMessageException("a published value has " + length + " bytes", null);
+            }
+            final byte[] value = new byte[length];
+            buffer.get(value);
+            return new String(value, StandardCharsets.UTF_8);
         }
     };
 
@@ -137,6 +164,7 @@ final class LockTableMachine
                     case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
                     case RELEASE -> state.release(change.key, owner, place);
                     case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
+                    case PUBLISH -> state.publish(change.key, owner, change.until, change.value, place);
                     case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
                 };
         return new Applied<>(changed.state(), changed.outcome());
@@ -148,13 +176,31 @@ final class LockTableMachine
         return state.retain(stayed, place);
     }
 
+    @Override
+    public TableState release(
+            final TableState state, final GroupMember guest, final boolean isPlanned, final Place place) {
+        note(state, place);
+        return state.without(guest, place);
+    }
+
+    @Override
+    public TableState forOlderBuild(final TableState state) {
+        return state.withoutValues();
+    }
+
     private void note(final TableState state, final Place place) {
         times.onApplied(place, () -> state.keysFrom("").map(state::token));
     }
 
     @Override
     public Content contentOf(final TableState state) {
-        return new LockQueues(state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key)));
+        return contentOf(state, owner -> Optional.empty());
+    }
+
+    @Override
+    public Content contentOf(final TableState state, final Function<GroupMember, Optional<GuestView>> guests) {
+        return new LockQueues(
+                state, state.size(), from -> state.keysFrom(from).map(key -> describe(state, key, guests)));
     }
 
     @Override
@@ -162,14 +208,24 @@ final class LockTableMachine
         return new Footprint(WHEN_FULL, state.heapBytes(), state.bytes(), TableState.BYTES_MAX, state.size());
     }
 
-    private LockQueues.QueuedLock describe(final TableState state, final String key) {
+    private LockQueues.QueuedLock describe(
+            final TableState state, final String key, final Function<GroupMember, Optional<GuestView>> guests) {
         final Place token = state.token(key);
+        final List<GroupMember> owners = state.owners(key);
+        final List<Optional<GuestView>> clients = owners.stream().map(guests).toList();
+        final List<NodeId> nodes = IntStream.range(0, owners.size())
+                .mapToObj(i ->
+                        clients.get(i).map(GuestView::host).orElse(owners.get(i).node()))
+                .toList();
+        final int holders = state.holders(key).size();
         return new LockQueues.QueuedLock(
                 key,
                 state.isShared(key),
                 token.toSortableString(),
-                state.holders(key),
-                state.waiters(key),
+                nodes.subList(0, holders),
+                nodes.subList(holders, nodes.size()),
+                clients,
+                state.value(key),
                 state.holders(key).isEmpty() ? Optional.empty() : times.of(token));
     }
 }

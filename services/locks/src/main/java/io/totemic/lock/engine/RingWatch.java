@@ -101,6 +101,11 @@ final class RingWatch<M> {
     /** Until when a client may have a lease on a lock that it has lost. */
     private long clientLeasesEndNs;
 
+    /** The last start of the table that was seen settled, and when. */
+    private Place startedAt = Place.NONE;
+
+    private long startSettledNs;
+
     /** With this takeover delay; null for that of the node, which a reload may change. */
     RingWatch(
             final TotemicNode node,
@@ -207,7 +212,9 @@ final class RingWatch<M> {
         final long promisedNs = Math.max(
                 takeoverNs - lease().nowNs(),
                 takeover().map(LeaseTerm.Takeover::delayNs).orElse(0L));
-        return lease().untilStart().plus(Collections.max(List.of(delay(), Duration.ofNanos(promisedNs))));
+        return lease().untilStart()
+                .plus(Collections.max(List.of(delay(), Duration.ofNanos(promisedNs))))
+                .plusNanos(lease().forClients().waitNs());
     }
 
     /** How soon holders must be warned of a blocked replica. The next holder may have shorter timers than this node. */
@@ -254,6 +261,22 @@ final class RingWatch<M> {
                     LookForEnded.class, wrap.apply(new LookForEnded()), LOOK_FOR_ENDED_INTERVAL);
         }
         return isSettled;
+    }
+
+    /**
+     * Whether the leases are over that nodes may have given to clients before the table began anew at this place. Ask
+     * only once {@link #isSettled} holds, because those nodes may have given them until then.
+     */
+    boolean hasOutwaitedClients(final Place start) {
+        if (!start.equals(startedAt)) {
+            startedAt = start;
+            startSettledNs = lease().nowNs();
+        }
+        final long restNs = startSettledNs + lease().forClients().waitNs() - lease().nowNs();
+        if (restNs > 0) {
+            timers.startSingleTimer(TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(restNs));
+        }
+        return restNs <= 0;
     }
 
     private void stand() {

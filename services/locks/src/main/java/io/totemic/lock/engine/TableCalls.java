@@ -7,6 +7,7 @@ package io.totemic.lock.engine;
 import io.totemic.async.Grant;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.lock.Leader;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable;
@@ -19,7 +20,9 @@ import io.totemic.lock.core.TableState;
 import io.totemic.lock.engine.TableSignal.Origin;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -90,13 +94,24 @@ public final class TableCalls implements LockEngine.Table, OpenState {
             final Duration timeout,
             final Origin origin,
             final Consumer<Caller> onMade) {
+        return sender(key, mode, timeout, origin, onMade, call -> call);
+    }
+
+    /** The same, with a function that makes the message. */
+    Consumer<PendingCalls.Call<Attempt>> sender(
+            final String key,
+            final Mode mode,
+            final Duration timeout,
+            final Origin origin,
+            final Consumer<Caller> onMade,
+            final Function<TableSignal.Call, TableSignal> message) {
         ThreadLocks.check(key, timeout);
         Objects.requireNonNull(mode, "mode");
         return call -> {
             final Caller caller = new Caller(table, key, calls, call, hasTableEnded);
             call.reply().onAbandoned(caller::release);
             onMade.accept(caller);
-            table.tell(new TableSignal.Call(caller, mode, timeout, origin));
+            table.tell(message.apply(new TableSignal.Call(caller, mode, timeout, origin)));
         };
     }
 
@@ -136,6 +151,29 @@ public final class TableCalls implements LockEngine.Table, OpenState {
                 0,
                 (cause, explanation) -> new LockTable.State(Role.SUSPENDED, List.of(), 0),
                 call -> table.tell(new TableSignal.CallState(key, state -> call.answer(() -> state))));
+    }
+
+    @Override
+    public CompletionStage<Optional<Leader>> leader() {
+        return calls.call(
+                0,
+                PendingCalls.<Optional<Leader>>notDone(io.totemic.map.Reason.NOT_READY),
+                call -> table.tell(new TableSignal.CallLeader(call::answer)));
+    }
+
+    @Override
+    public boolean hasGuests() {
+        return true;
+    }
+
+    @Override
+    public void host(final GuestRequest request) {
+        table.tell(new TableSignal.ForReplica(LockReplica.signalOf(request)));
+    }
+
+    /** The table has been given all requests that the client has brought along, and may release its others. */
+    public void onListed(final Visit visit) {
+        table.tell(new TableSignal.Listed(visit));
     }
 
     @Override

@@ -5,13 +5,17 @@
 package io.totemic.lock.engine;
 
 import io.totemic.calls.PendingCalls;
+import io.totemic.lock.Leader;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.State;
 import io.totemic.lock.core.TableState;
+import io.totemic.spi.Visit;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -28,6 +32,21 @@ sealed interface TableSignal extends LockTable.Internal {
     }
 
     record Call(Caller caller, Mode mode, Duration patience, Origin origin) implements TableSignal {}
+
+    /**
+     * The request of a guest.
+     *
+     * @param id by which its client knows it on every node
+     * @param wasHeld whether an earlier host has granted it
+     */
+    record OfGuest(Call call, Visit visit, long id, boolean wasHeld) implements TableSignal {}
+
+    /** All requests that the client has brought from another node have been made. */
+    record Listed(Visit visit) implements TableSignal {}
+
+    record Publish(Caller caller, String value) implements TableSignal {}
+
+    record CallLeader(Consumer<Supplier<Optional<Leader>>> client) implements TableSignal {}
 
     record Withdraw(Caller caller) implements TableSignal {}
 

@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.pcollections.TreePSet;
@@ -420,12 +421,21 @@ public final class MapState implements MapContent, Timed {
 
     /** Removes the entries that belong to replicas other than these, and all claims. */
     public MapState retain(final SortedSet<GroupMember> stayed, final Place place) {
-        MapState left = with(notes.withoutClaims());
+        return with(notes.withoutClaims()).ownedOnlyBy(stayed::contains, place);
+    }
+
+    /** Removes the entries that belong to this guest. */
+    public MapState release(final GroupMember guest, final Place place) {
+        return ownedOnlyBy(owner -> !owner.equals(guest), place);
+    }
+
+    private MapState ownedOnlyBy(final Predicate<GroupMember> stays, final Place place) {
+        MapState left = this;
         for (final Bytes key : owned) {
             final Stored stored = entries.get(key);
             Invariants.check(
                     stored != null && stored.owner() != null, "an entry without an owner is indexed as ephemeral");
-            if (!stayed.contains(stored.owner())) {
+            if (!stays.test(stored.owner())) {
                 left = left.replace(left.entries.slotOf(key), null, false, place);
             }
         }

@@ -4,6 +4,13 @@
  */
 package io.totemic.map.engine;
 
-/** An entry as operators see it. The owner is the node of an ephemeral entry. */
+/** An entry as operators see it. An ephemeral entry has a node as its owner, and may have the name of a client. */
 public record EntryView(
-        String key, String value, int valueBytes, String revision, Long ttlSeconds, Long owner, boolean isCurrent) {}
+        String key,
+        String value,
+        int valueBytes,
+        String revision,
+        Long ttlSeconds,
+        Long owner,
+        boolean isCurrent,
+        String client) {}

@@ -288,8 +288,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             client.accept(WriteOutcome.of(Refusals.of(e)));
             return () -> {};
         }
-        final Optional<String> refusal =
-                SessionEntries.refusalOf(encoded, role != Role.SERVING || capabilities.has(Capability.CLIENT_LOCKS));
+        final Optional<String> refusal = call.guest().isPresent()
+                ? Optional.empty()
+                : SessionEntries.refusalOf(encoded, role != Role.SERVING || capabilities.has(Capability.CLIENT_LOCKS));
         if (refusal.isPresent()) {
             client.accept(WriteOutcome.of(new NotDone<>(Reason.REFUSED, refusal.get())));
             return () -> {};
@@ -299,7 +300,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 encoded,
                 call.writer() == Writer.BLOCKING,
                 needsView,
-                onAnswered -> sender.send(encoded, null, true, outcome -> {
+                onAnswered -> sender.send(encoded, null, true, call.guest(), outcome -> {
                     onAnswered.run();
                     client.accept(outcome);
                 }));

@@ -28,6 +28,8 @@ import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
+import io.totemic.replicated.engine.ReplicaClient;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.OpenState;
 import java.time.Duration;
 import java.util.Optional;
@@ -128,6 +130,16 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
 
     PendingCalls pending() {
         return pending;
+    }
+
+    @Override
+    public boolean hasGuests() {
+        return true;
+    }
+
+    @Override
+    public void host(final GuestRequest request) {
+        actor.tell(new MapSignal.ForClient<>(ReplicaClient.signalOf(request)));
     }
 
     @Override

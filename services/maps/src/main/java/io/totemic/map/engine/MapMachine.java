@@ -12,12 +12,14 @@ import io.totemic.map.data.Stored;
 import io.totemic.memory.Footprint;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -25,7 +27,7 @@ import java.util.stream.Stream;
 
 /** {@link MapState} as a replicated state machine. */
 final class MapMachine
-        implements InspectableMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
+        implements HostingMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
     static final String ENTRIES = "entries";
 
     private final MapState initial;
@@ -62,6 +64,19 @@ final class MapMachine
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
         return state.retain(stayed, place);
+    }
+
+    @Override
+    public MapState release(final MapState state, final GroupMember guest, final boolean isPlanned, final Place place) {
+        return state.release(guest, place);
+    }
+
+    @Override
+    public long bytesOf(final MapResult result) {
+        final Stored entry = result instanceof MapResult.Written written
+                ? written.former()
+                : result instanceof MapResult.Unmet unmet ? unmet.current() : null;
+        return entry == null ? 0 : entry.value().length();
     }
 
     @Override
@@ -103,9 +118,14 @@ final class MapMachine
 
     @Override
     public Content contentOf(final MapState state) {
+        return contentOf(state, owner -> Optional.empty());
+    }
+
+    @Override
+    public Content contentOf(final MapState state, final Function<GroupMember, Optional<GuestView>> guests) {
         final Function<String, Stream<Content.Row>> rows = from ->
                 state.entries().tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1))).entrySet().stream()
-                        .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick()));
+                        .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick(), guests));
         return new Content.Lists(state.entries().size(), state.bytes(), Map.of(), Map.of(ENTRIES, rows));
     }
 
@@ -114,15 +134,25 @@ final class MapMachine
         return sizes.apply(state);
     }
 
-    private Content.Row describe(final Bytes key, final Stored stored, final long tick) {
+    private Content.Row describe(
+            final Bytes key,
+            final Stored stored,
+            final long tick,
+            final Function<GroupMember, Optional<GuestView>> guests) {
+        final Optional<GuestView> client = Optional.ofNullable(stored.owner()).flatMap(guests);
         final Function<Content.Display, EntryView> view = display -> new EntryView(
                 display.text().apply(() -> keys.apply(key)),
                 display.text().apply(() -> values.apply(stored)),
                 stored.value().length(),
                 stored.version().toSortableString(),
                 stored.endsAtTick() == Stored.NEVER ? null : stored.endsAtTick() - tick - 1,
-                stored.owner() == null ? null : stored.owner().node().unsigned(),
-                display.isCurrent());
+                stored.owner() == null
+                        ? null
+                        : client.map(GuestView::host)
+                                .orElse(stored.owner().node())
+                                .unsigned(),
+                display.isCurrent(),
+                client.map(GuestView::name).orElse(null));
         return new Content.Row(new String(key.content(), StandardCharsets.ISO_8859_1), view);
     }
 }

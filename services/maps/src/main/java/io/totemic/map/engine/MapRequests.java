@@ -19,6 +19,7 @@ import io.totemic.map.data.Stored;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
+import io.totemic.spi.GuestCall;
 import io.totemic.spi.OpenState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +45,7 @@ final class MapRequests implements ClientRequests {
 
     private final Scans scans;
 
-    /** The maps to which each session has written ephemeral entries. */
+    /** The maps to which each session that ends with this node has written ephemeral entries. */
     private final Map<Session, Set<ProxyMap>> written = new HashMap<>();
 
     private final List<Eviction> evictions = new ArrayList<>();
@@ -55,18 +56,30 @@ final class MapRequests implements ClientRequests {
 
     @Override
     public Running make(final Call.ToState call, final OpenState state, final Session session) {
+        return make(call, state, session, Optional.empty());
+    }
+
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session, final GuestCall guest) {
+        return make(call, state, session, Optional.of(guest));
+    }
+
+    private Running make(
+            final Call.ToState call, final OpenState state, final Session session, final Optional<GuestCall> guest) {
         final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
         if (wouldMissKeys(call, map)) {
             return Running.of(Refusal.OTHER_SERIALIZER.because(
                     "nodes write the keys of this map with a serializer of Pekko, which a client does not have"));
         }
-        if (call instanceof Call.Write write && write.changes().stream().anyMatch(Edit::ephemeral)) {
+        if (guest.isEmpty()
+                && call instanceof Call.Write write
+                && write.changes().stream().anyMatch(Edit::ephemeral)) {
             final Set<ProxyMap> maps = written.computeIfAbsent(session, absent -> new LinkedHashSet<>());
             maps.removeIf(ProxyMap::isClosed);
             maps.add(map);
         }
         final Reply<?> interest = new Reply<>();
-        return new Running(answer(call, map, session.number(), interest), interest);
+        return new Running(answer(call, map, session.number(), guest, interest), interest);
     }
 
     @Override
@@ -94,7 +107,11 @@ final class MapRequests implements ClientRequests {
     }
 
     private CompletionStage<Answer> answer(
-            final Call call, final ProxyMap map, final long session, final Reply<?> interest) {
+            final Call call,
+            final ProxyMap map,
+            final long session,
+            final Optional<GuestCall> guest,
+            final Reply<?> interest) {
         if (call instanceof Call.Write write) {
             final EncodedWrites writes = new EncodedWrites(
                     write.changes().stream().map(Edit::toChange).toList(),
@@ -103,7 +120,7 @@ final class MapRequests implements ClientRequests {
                     !write.allSpellings(),
                     session);
             final Fence fence = write.fence() == null ? null : write.fence().toFence();
-            return map.write(writes.fencedBy(fence), interest).thenApply(MapRequests::answerOf);
+            return map.write(writes.fencedBy(fence), guest, interest).thenApply(MapRequests::answerOf);
         }
         if (call instanceof Call.Destroy) {
             return map.destroy(interest).thenApply(done -> new Answer.Done());

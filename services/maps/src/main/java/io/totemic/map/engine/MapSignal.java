@@ -18,6 +18,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Patience;
 import io.totemic.replicated.engine.ReplicaClient;
+import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -40,14 +41,27 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Internal<K, V> {
      * A caller gives up by completing {@code interest}, as in the next two messages.
      *
      * @param scope empty if the caller does not know its node yet
+     * @param guest empty unless the write is that of a lasting session
      */
     record CallWrite<K, V>(
             Supplier<EncodedWrites> writes,
             Writer writer,
             Optional<LockScope> scope,
             Reply<?> interest,
+            Optional<GuestCall> guest,
             Consumer<WriteOutcome> client)
-            implements MapSignal<K, V> {}
+            implements MapSignal<K, V> {
+
+        /** Of this node. */
+        CallWrite(
+                final Supplier<EncodedWrites> writes,
+                final Writer writer,
+                final Optional<LockScope> scope,
+                final Reply<?> interest,
+                final Consumer<WriteOutcome> client) {
+            this(writes, writer, scope, interest, Optional.empty(), client);
+        }
+    }
 
     record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}

@@ -20,6 +20,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.Revisable;
+import io.totemic.spi.GuestCall;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -33,6 +34,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     private final Hints hints;
     private final ToLongFunction<MapState> limit;
     private final boolean isAdmitted;
+    private final Optional<GuestCall> guest;
     private final Consumer<Answer<MapResult>> client;
     private int revisions;
 
@@ -47,11 +49,13 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             final Hints hints,
             final ToLongFunction<MapState> limit,
             final boolean isAdmitted,
+            final Optional<GuestCall> guest,
             final Consumer<Answer<MapResult>> client) {
         this.writes = writes;
         this.hints = hints;
         this.limit = limit;
         this.isAdmitted = isAdmitted;
+        this.guest = guest;
         this.client = client;
     }
 
@@ -86,6 +90,11 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
         hadGuards |= changes.addAll(guards);
         return new MapCommand.Write(
                 changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical), writes.fence());
+    }
+
+    @Override
+    public Optional<GuestCall> guest() {
+        return guest;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
+import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -54,13 +55,15 @@ final class ProxyMap {
                 .tell(new MapSignal.CallRead<>(true, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
-    CompletionStage<MapResult> write(final EncodedWrites writes, final Reply<?> interest) {
+    CompletionStage<MapResult> write(
+            final EncodedWrites writes, final Optional<GuestCall> guest, final Reply<?> interest) {
         return calls.pending().callBlockingWithoutLimit(PendingCalls.notDone(Reason.UNKNOWN), call -> calls.actor()
                 .tell(new MapSignal.CallWrite<>(
                         () -> writes,
                         MapSignal.Writer.UNCOUNTED,
-                        calls.scope(),
+                        guest.map(GuestCall::scope).or(calls::scope),
                         interest,
+                        guest,
                         outcome -> call.answer(outcome::orThrow))));
     }
 

@@ -15,6 +15,8 @@ import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.replicated.engine.Request;
+import io.totemic.spi.GuestCall;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -38,15 +40,26 @@ record Sender(
             final Hints.Turn turn,
             final boolean isAdmitted,
             final Consumer<WriteOutcome> client) {
+        return send(writes, turn, isAdmitted, Optional.empty(), client);
+    }
+
+    /** The same, for a guest if there is one. The replicas themselves know which entries a guest owns. */
+    Runnable send(
+            final EncodedWrites writes,
+            final Hints.Turn turn,
+            final boolean isAdmitted,
+            final Optional<GuestCall> guest,
+            final Consumer<WriteOutcome> client) {
         final boolean isTimed = Change.isAnyTimed(writes.changes());
         final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
         final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
-        final Consumer<WriteOutcome> onOutcome = sessions.onSent(writes);
+        final Consumer<WriteOutcome> onOutcome = guest.isPresent() ? outcome -> {} : sessions.onSent(writes);
         final long number = replica.add(new OpenWrite(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings && writes.session() == 0, spareTicks, turn),
                 limit::forWriteTo,
                 isAdmitted,
+                guest,
                 answer -> {
                     onAnswered.run();
                     final WriteOutcome outcome = WriteOutcome.of(answer, role.get(), limit);

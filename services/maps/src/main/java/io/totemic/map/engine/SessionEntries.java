@@ -26,8 +26,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The ephemeral entries that this node has written for clients. To the replicas they are entries of this node, and end
- * with it. This class knows to which session each belongs, so that it can also end with that. Part of the actor.
+ * The ephemeral entries that this node has written for sessions that end with it. To the replicas they are entries of
+ * this node, and end with it. This class knows to which session each belongs, so that it can also end with that. Part
+ * of the actor.
  */
 final class SessionEntries {
     private static final long PRUNED_FROM_BYTES = 256 * 1024;

@@ -77,7 +77,13 @@ final class OpenWriteTest {
     }
 
     private static OpenWrite openWrite(final EncodedKey key, final Change change) {
-        return new OpenWrite(EncodedWrites.of(key, change), Hints.NONE, state -> Long.MAX_VALUE, false, answer -> {});
+        return new OpenWrite(
+                EncodedWrites.of(key, change),
+                Hints.NONE,
+                state -> Long.MAX_VALUE,
+                false,
+                Optional.empty(),
+                answer -> {});
     }
 
     private static MapCommand.Write commandOf(final OpenWrite write, final MapState state) {

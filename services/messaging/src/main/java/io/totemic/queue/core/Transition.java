@@ -35,7 +35,7 @@ import org.pcollections.TreePMap;
  * CLAIMED    done                                  (none); UNPLANNED if it is repeated
  * CLAIMED    returned, or its consumer has left    READY, and the attempt does not count
  * CLAIMED    failed                                DELAYED
- * CLAIMED    its tick, or its node is lost         READY
+ * CLAIMED    its tick, or its owner is lost        READY
  * CLAIMED    rejected, or its last attempt ends    DEAD; UNPLANNED and a dead copy if it is repeated
  * DEAD       retry                                 READY
  * any        cancel                                (none)
@@ -96,7 +96,7 @@ public final class Transition {
         return QueueResult.of(true);
     }
 
-    /** Frees the jobs of all other replicas, and has the clocks reported anew. */
+    /** Frees the jobs of all other replicas and guests, and has the clocks reported anew. */
     public void retain(final Set<GroupMember> stayed) {
         for (final StoredConsumer consumer : consumers.byId().values()) {
             if (!stayed.contains(consumer.id().replica())) {
@@ -104,6 +104,16 @@ public final class Transition {
             }
         }
         clocks = ClockReports.NONE;
+    }
+
+    /** Frees the jobs of a guest whose session has ended. */
+    public void release(final GroupMember guest, final boolean isPlanned) {
+        consumers
+                .byId()
+                .subMap(new ConsumerId(guest, 0), new ConsumerId(guest, Long.MAX_VALUE))
+                .values()
+                .forEach(consumer ->
+                        remove(consumer, isPlanned || consumer.isLeaving(), "its client has stopped answering"));
     }
 
     /** Hands out the jobs that are due, and returns the new state. */
@@ -250,20 +260,19 @@ public final class Transition {
     }
 
     private void remove(final StoredConsumer consumer, final boolean isPlanned) {
-        if (consumer == null) {
-            return;
+        if (consumer != null) {
+            remove(consumer, isPlanned, "node " + consumer.id().replica().node() + " was lost while it had the job");
         }
+    }
+
+    private void remove(final StoredConsumer consumer, final boolean isPlanned, final String error) {
         consumers = consumers.without(consumer.id());
         for (final String id : consumer.claims().keySet()) {
             if (isPlanned) {
                 giveBack(jobs.byId().get(id));
             } else {
                 RareBranch.JOB_OF_A_LOST_CONSUMER.reach();
-                fail(
-                        jobs.byId().get(id),
-                        consumer.policy(),
-                        "node " + consumer.id().replica().node() + " was lost while it had the job",
-                        0);
+                fail(jobs.byId().get(id), consumer.policy(), error, 0);
             }
         }
     }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * <pre>
  * stage     event                          next stage  effect
  * (none)    claimed, and a slot is free    RUNNING     start
+ * (none)    claimed on an earlier node     RUNNING     start
  * (none)    claimed otherwise              SETTLING    settle as returned
  * RUNNING   the handler ends               SETTLING    settle as the handler says
  * RUNNING   claim gone, or node cut off    LOST        lose
@@ -60,6 +61,7 @@ public final class Worker {
     private boolean isAnnouncing;
     private boolean isClosed;
     private boolean isRegistered;
+    private boolean isAdopting;
 
     public Worker(final long number, final int slots, final RetryPolicy policy, final Effects out) {
         this.number = number;
@@ -82,6 +84,7 @@ public final class Worker {
         if (stored != null) {
             startNewClaims(stored, state.jobs());
         }
+        isAdopting = false;
         if (!isAnnouncing) {
             announcement(stored, isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
                     .ifPresent(command -> {
@@ -100,7 +103,7 @@ public final class Worker {
         });
         fresh.sort(Comparator.comparingLong(job -> job.holder().readyRank()));
         for (final StoredJob job : fresh) {
-            if (isClosed || handlers >= slots) {
+            if (!isAdopting && (isClosed || handlers >= slots)) {
                 RareBranch.CLAIM_WITHOUT_A_FREE_SLOT.reach();
                 settle(job.claim(), Ending.RETURNED, "");
             } else {
@@ -154,6 +157,11 @@ public final class Worker {
     public void onAnnounced() {
         isAnnouncing = false;
         isRegistered = true;
+    }
+
+    /** The consumer comes from another node, so the claims in the next state may have handlers already. */
+    public void adopt() {
+        isAdopting = true;
     }
 
     /** Takes so many jobs at a time from now on. */

@@ -28,9 +28,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorRef;
 
-/** The {@link Worker}s of one node with their deliveries. Their settlements go out in batches. Part of the actor. */
+/**
+ * The {@link Worker}s of one node, or of one of its guests, with their deliveries. Their settlements go out in batches.
+ * Part of the actor.
+ */
 final class LocalConsumers {
 
     private static final int BATCH_MAX = 512;
@@ -38,10 +40,23 @@ final class LocalConsumers {
     private final class Local implements Worker.Effects, Delivery.Line {
         private final QueueSignal.Consume wish;
         private final Worker worker;
+        private boolean isAdopting;
 
         Local(final QueueSignal.Consume wish) {
             this.wish = wish;
             worker = new Worker(wish.consumer(), wish.slots(), wish.policy(), this);
+            isAdopting = wish.isAdopted();
+            if (isAdopting) {
+                worker.adopt();
+            }
+        }
+
+        void onState(final QueueState state, final GroupMember member) {
+            worker.onState(state, member);
+            if (isAdopting) {
+                isAdopting = false;
+                wish.receiver().onAdopted();
+            }
         }
 
         @Override
@@ -49,7 +64,7 @@ final class LocalConsumers {
             final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
             verdicts.put(job.claim(), verdict);
             wish.receiver()
-                    .accept(new Delivery(
+                    .onDelivery(new Delivery(
                             job.claim(),
                             job.value(),
                             job.attempts(),
@@ -67,7 +82,7 @@ final class LocalConsumers {
         @Override
         public void settle(final QueueCommand.Settlement settlement) {
             unsent.add(settlement);
-            settlers.put(settlement.claim(), worker);
+            settlers.put(settlement.claim(), this);
         }
 
         @Override
@@ -77,7 +92,7 @@ final class LocalConsumers {
 
         @Override
         public void end(final JobClaim claim, final Ending ending, final String error) {
-            self.tell(new QueueSignal.Handled(wish.consumer(), claim, ending, error));
+            self.accept(new QueueSignal.Handled(wish.consumer(), claim, ending, error));
         }
 
         @Override
@@ -87,16 +102,16 @@ final class LocalConsumers {
         }
     }
 
-    private final ActorRef<QueueSignal> self;
+    private final Consumer<QueueSignal> self;
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final Consumer<QueueCommand> send;
     private final Map<Long, Local> byNumber = new LinkedHashMap<>();
     private final Map<JobClaim, CompletableFuture<Boolean>> verdicts = new LinkedHashMap<>();
-    private final Map<JobClaim, Worker> settlers = new HashMap<>();
+    private final Map<JobClaim, Local> settlers = new HashMap<>();
     private final List<QueueCommand.Settlement> unsent = new ArrayList<>();
 
     LocalConsumers(
-            final ActorRef<QueueSignal> self,
+            final Consumer<QueueSignal> self,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final Consumer<QueueCommand> send) {
         this.self = self;
@@ -104,11 +119,31 @@ final class LocalConsumers {
         this.send = send;
     }
 
-    void add(final QueueSignal.Consume wish) {
+    private void add(final QueueSignal.Consume wish) {
         byNumber.put(wish.consumer(), new Local(wish));
     }
 
-    Optional<Worker> worker(final long number) {
+    /** Handles the message if it concerns a consumer. */
+    void on(final QueueSignal message) {
+        if (message instanceof QueueSignal.Handled handled) {
+            worker(handled.consumer()).orElseThrow().onHandled(handled.claim(), handled.ending(), handled.error());
+        } else if (message instanceof QueueSignal.Answered answered) {
+            onAnswered(answered.command(), answered.result());
+        } else if (message instanceof QueueSignal.Consume consume) {
+            add(consume);
+        } else if (message instanceof QueueSignal.Resize resize) {
+            worker(resize.consumer()).ifPresent(worker -> worker.resize(resize.slots()));
+        } else if (message instanceof QueueSignal.Unsubscribe gone) {
+            worker(gone.consumer()).ifPresent(Worker::close);
+        }
+    }
+
+    /** The guest has left this node, so its consumers end here without a word to the replicas or to its client. */
+    void abandon() {
+        byNumber.values().forEach(local -> local.wish.onOver().run());
+    }
+
+    private Optional<Worker> worker(final long number) {
         return Optional.ofNullable(byNumber.get(number)).map(local -> local.worker);
     }
 
@@ -123,11 +158,11 @@ final class LocalConsumers {
                 .subMap(new ConsumerId(member, 0), new ConsumerId(member, Long.MAX_VALUE))
                 .keySet()) {
             if (!byNumber.containsKey(id.number())) {
-                add(new QueueSignal.Consume(id.number(), 0, RetryPolicy.DEFAULT, none -> {}, () -> {}));
+                add(new QueueSignal.Consume(id.number(), 0, RetryPolicy.DEFAULT, false, none -> {}, () -> {}));
                 byNumber.get(id.number()).worker.close();
             }
         }
-        byNumber.values().forEach(local -> local.worker.onState(state, member));
+        byNumber.values().forEach(local -> local.onState(state, member));
         for (int from = 0; from < unsent.size(); from += BATCH_MAX) {
             send.accept(new QueueCommand.Settle(
                     List.copyOf(unsent.subList(from, Math.min(unsent.size(), from + BATCH_MAX)))));
@@ -145,7 +180,7 @@ final class LocalConsumers {
         }
     }
 
-    void onAnswered(final QueueCommand command, final Optional<QueueResult> result) {
+    private void onAnswered(final QueueCommand command, final Optional<QueueResult> result) {
         if (command instanceof QueueCommand.Offer offer) {
             worker(offer.consumer()).ifPresent(Worker::onAnnounced);
         } else if (command instanceof QueueCommand.Withdraw withdraw) {
@@ -162,11 +197,13 @@ final class LocalConsumers {
     }
 
     private void onSettled(final QueueCommand.Settlement settlement, final boolean isAccepted) {
-        settlers.remove(settlement.claim()).onSettled(settlement.claim());
+        final Local local = settlers.remove(settlement.claim());
+        local.worker.onSettled(settlement.claim());
         final CompletableFuture<Boolean> verdict = verdicts.remove(settlement.claim());
         if (verdict != null && (!isAccepted || settlement.ending() == Ending.DONE)) {
             verdict.complete(isAccepted);
         }
+        local.wish.receiver().onSettled(settlement.claim());
     }
 
     /** No claim will be confirmed any more. */

@@ -6,6 +6,7 @@ package io.totemic.queue.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
+import io.totemic.client.wire.Call;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
@@ -27,15 +28,20 @@ import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.ReplicatedService;
+import io.totemic.spi.GuestCall;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.Visit;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -55,6 +61,9 @@ public final class ProxyQueue implements QueueStore, OpenState {
         void resize(int slots);
     }
 
+    private record GuestConsumer(Visit visit, long number) {}
+
+    private final Set<GuestConsumer> ofGuests = ConcurrentHashMap.newKeySet();
     private final QueueMachine machine;
     private final InstantSource clock;
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
@@ -94,12 +103,29 @@ public final class ProxyQueue implements QueueStore, OpenState {
     }
 
     @Override
+    public boolean hasGuests() {
+        return true;
+    }
+
+    @Override
+    public void host(final GuestRequest request) {
+        replica.host(request);
+        if (request instanceof Visit visit && visit.ending().isPresent()) {
+            onChange();
+        }
+    }
+
+    @Override
     public Optional<String> obstacle() {
         return replica.obstacle();
     }
 
     @Override
     public CompletionStage<Optional<Place>> put(final NewJob job) {
+        return put(job, Optional.empty());
+    }
+
+    CompletionStage<Optional<Place>> put(final NewJob job, final Optional<GuestCall> guest) {
         try {
             if (job.schedule() != null
                     && Occurrences.parse(job.schedule()).next(0, clock.millis()) == Occurrences.NEVER) {
@@ -114,7 +140,8 @@ public final class ProxyQueue implements QueueStore, OpenState {
                         StoredJob.OVERHEAD_BYTES + job.value().length(),
                         job.delayS() > 0,
                         (state, spareTicks) -> new QueueCommand.Put(
-                                job, machine.limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs)))
+                                job, machine.limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
+                        guest))
                 .thenApply(this::placeOf);
     }
 
@@ -127,16 +154,16 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     @Override
     public CompletionStage<Boolean> cancel(final String id) {
-        return change(id, new QueueCommand.Cancel(id));
+        return change(id, new QueueCommand.Cancel(id), Optional.empty());
     }
 
     @Override
     public CompletionStage<Boolean> retry(final String id) {
-        return change(id, new QueueCommand.Retry(id));
+        return change(id, new QueueCommand.Retry(id), Optional.empty());
     }
 
-    private CompletionStage<Boolean> change(final String id, final QueueCommand command) {
-        return replica.execute(new Draft<>(id.length(), false, (state, spareTicks) -> command))
+    CompletionStage<Boolean> change(final String id, final QueueCommand command, final Optional<GuestCall> guest) {
+        return replica.execute(new Draft<>(id.length(), false, (state, spareTicks) -> command, guest))
                 .thenApply(QueueResult::isAccepted);
     }
 
@@ -164,21 +191,57 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     @Override
     public Consumption consume(final int slots, final RetryPolicy policy, final Consumer<Delivery> receiver) {
+        takeRoom();
+        return add(
+                Optional.empty(),
+                new QueueSignal.Consume(
+                        lastConsumer.incrementAndGet(), slots, policy, false, receiver::accept, consumers::release));
+    }
+
+    /** Adds the consumer of a guest, which has the same number on every node. That number must be free. */
+    Consumption consume(
+            final Visit visit, final Call.Consume call, final boolean isAdopted, final QueueSignal.Receiver receiver) {
+        takeRoom();
+        final Runnable endUse = visit.use();
+        final GuestConsumer added = new GuestConsumer(visit, call.consumer());
+        ofGuests.add(added);
+        return add(
+                Optional.of(visit),
+                new QueueSignal.Consume(call.consumer(), call.slots(), call.redelivery(), isAdopted, receiver, () -> {
+                    consumers.release();
+                    ofGuests.remove(added);
+                    endUse.run();
+                }));
+    }
+
+    /** Whether a consumer of the guest still has this number. */
+    boolean hasConsumer(final Visit visit, final long number) {
+        return ofGuests.contains(new GuestConsumer(visit, number));
+    }
+
+    /** The guest has no other consumers than those that were added. */
+    void onListed(final Visit visit) {
+        actor.tell(new QueueSignal.OfGuest(visit, new QueueSignal.Listed()));
+    }
+
+    private void takeRoom() {
         if (!consumers.tryAcquire()) {
             throw new IllegalStateException(
                     "a queue can have at most " + CONSUMERS_MAX + " consumers on one node: use fewer, with more slots");
         }
-        final long number = lastConsumer.incrementAndGet();
-        actor.tell(new QueueSignal.Consume(number, slots, policy, receiver, consumers::release));
+    }
+
+    private Consumption add(final Optional<Visit> guest, final QueueSignal.Consume wish) {
+        actor.tell(QueueSignal.of(guest, wish));
         return new Consumption() {
             @Override
             public void resize(final int newSlots) {
-                actor.tell(new QueueSignal.Resize(number, newSlots));
+                actor.tell(QueueSignal.of(guest, new QueueSignal.Resize(wish.consumer(), newSlots)));
             }
 
             @Override
             public void close() {
-                actor.tell(new QueueSignal.Unsubscribe(number));
+                actor.tell(QueueSignal.of(guest, new QueueSignal.Unsubscribe(wish.consumer())));
             }
         };
     }

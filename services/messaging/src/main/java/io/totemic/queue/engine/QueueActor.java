@@ -17,6 +17,7 @@ import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
+import io.totemic.spi.GuestCall;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -48,6 +49,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     private final AtomicBoolean isReviewDue;
     private final ActorRef<QueueSignal> self;
     private final LocalConsumers consumers;
+    private final GuestConsumers guests;
     private final Timekeeper timekeeper;
     private final NodeUsers.User user;
     private Stage stage = Stage.OPEN;
@@ -75,7 +77,8 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         this.replica = replica;
         this.isReviewDue = isReviewDue;
         self = context.getSelf();
-        consumers = new LocalConsumers(self, replica, this::send);
+        consumers = new LocalConsumers(self::tell, replica, this::send);
+        guests = new GuestConsumers(self, replica, this::send);
         timekeeper = new Timekeeper(node, clock, this::send);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
         node.quorum()
@@ -89,8 +92,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
                 .onMessage(QueueSignal.Review.class, message -> review())
                 .onMessage(QueueSignal.ClockDue.class, message -> reviewSoon())
                 .onMessage(QueueSignal.NotConfirmed.class, message -> {
-                    getContext()
-                            .scheduleOnce(PAUSE, self, new QueueSignal.Answered(message.command(), Optional.empty()));
+                    getContext().scheduleOnce(PAUSE, self, message.later());
                     return this;
                 })
                 .onMessage(QueueSignal.Stopped.class, message -> Behaviors.stopped())
@@ -106,20 +108,11 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     }
 
     private Behavior<QueueSignal> onMessage(final QueueSignal message) {
-        if (message instanceof QueueSignal.Handled handled) {
-            consumers
-                    .worker(handled.consumer())
-                    .orElseThrow()
-                    .onHandled(handled.claim(), handled.ending(), handled.error());
+        consumers.on(message);
+        if (message instanceof QueueSignal.OfGuest ofGuest) {
+            guests.on(ofGuest.visit(), ofGuest.signal());
         } else if (message instanceof QueueSignal.Answered answered) {
-            consumers.onAnswered(answered.command(), answered.result());
             timekeeper.onAnswered(answered.command());
-        } else if (message instanceof QueueSignal.Consume consume) {
-            consumers.add(consume);
-        } else if (message instanceof QueueSignal.Resize resize) {
-            consumers.worker(resize.consumer()).ifPresent(worker -> worker.resize(resize.slots()));
-        } else if (message instanceof QueueSignal.Unsubscribe gone) {
-            consumers.worker(gone.consumer()).ifPresent(Worker::close);
         } else if (message instanceof QueueSignal.VerdictReceived received) {
             timekeeper.onVerdict(received.verdict());
         } else if (message instanceof QueueSignal.CutOff) {
@@ -167,6 +160,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
                     .ifPresent(delay -> timers.startSingleTimer(new QueueSignal.ClockDue(), delay));
         }
         consumers.forgetClosed();
+        guests.review();
         if (stage == Stage.DRAINING && consumers.workers().noneMatch(this::isWorthWaitingFor)) {
             stage = Stage.DRAINED;
         }
@@ -194,11 +188,17 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     }
 
     private void send(final QueueCommand command) {
-        replica.submit(
-                new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command)),
-                answer -> self.tell(
-                        answer instanceof ReplicatedStateMachine.Done<QueueResult> done
-                                ? new QueueSignal.Answered(command, Optional.of(done.result()))
-                                : new QueueSignal.NotConfirmed(command)));
+        send(command, Optional.empty());
+    }
+
+    private void send(final QueueCommand command, final Optional<GuestCall> guest) {
+        replica.submit(new Draft<>(0, false, (state, spareTicks) -> timekeeper.refreshed(command), guest), answer -> {
+            final Optional<QueueResult> result = answer instanceof ReplicatedStateMachine.Done<QueueResult> done
+                    ? Optional.of(done.result())
+                    : Optional.empty();
+            final QueueSignal answered =
+                    QueueSignal.of(guest.map(GuestCall::visit), new QueueSignal.Answered(command, result));
+            self.tell(result.isPresent() ? answered : new QueueSignal.NotConfirmed(answered));
+        });
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.queue.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateLimit;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.JobCounts;
 import io.totemic.queue.core.JobTable;
@@ -19,21 +20,24 @@ import io.totemic.queue.core.StoredJob;
 import io.totemic.queue.core.Transition;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
-import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@link QueueState} as a replicated state machine. {@code values} decodes jobs for operators. */
 record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         implements GrantingMachine,
-                InspectableMachine<QueueState, QueueCommand, QueueResult>,
+                HostingMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {
 
     private static final Footprint.WhenFull WHEN_FULL = new Footprint.WhenFull(
@@ -59,6 +63,20 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         final Transition step = new Transition(state, place);
         step.retain(stayed);
         return step.finish();
+    }
+
+    @Override
+    public QueueState release(
+            final QueueState state, final GroupMember guest, final boolean isPlanned, final Place place) {
+        final Transition step = new Transition(state, place);
+        step.release(guest, isPlanned);
+        return step.finish();
+    }
+
+    @Override
+    public Map<GroupMember, Long> consumersOf(final QueueState state) {
+        return state.consumers().byId().keySet().stream()
+                .collect(Collectors.groupingBy(id -> id.replica(), Collectors.counting()));
     }
 
     @Override
@@ -110,6 +128,11 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
 
     @Override
     public Content contentOf(final QueueState state) {
+        return contentOf(state, owner -> Optional.empty());
+    }
+
+    @Override
+    public Content contentOf(final QueueState state, final Function<GroupMember, Optional<GuestView>> guests) {
         final JobTable jobs = state.jobs();
         final JobCounts counts = countsOf(jobs);
         final Map<String, Long> named = new LinkedHashMap<>();
@@ -120,9 +143,9 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
         named.put("consumers", (long) state.consumers().byId().size());
         final Map<String, Function<String, Stream<Content.Row>>> lists = Map.of(
                 QueueType.JOBS,
-                        from -> jobs.byId().tailMap(from).values().stream().map(this::describe),
+                        from -> jobs.byId().tailMap(from).values().stream().map(job -> describe(job, guests)),
                 QueueType.DEAD_JOBS,
-                        from -> jobs.from(Phase.DEAD, 0, from).stream().map(this::describe));
+                        from -> jobs.from(Phase.DEAD, 0, from).stream().map(job -> describe(job, guests)));
         return new Content.Lists(jobs.byId().size(), jobs.bytes(), named, lists);
     }
 
@@ -136,9 +159,13 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
             String error,
             String schedule,
             Long holder,
-            boolean isCurrent) {}
+            boolean isCurrent,
+            String client) {}
 
-    private Content.Row describe(final StoredJob job) {
+    private Content.Row describe(final StoredJob job, final Function<GroupMember, Optional<GuestView>> guests) {
+        final Optional<GroupMember> holder =
+                Optional.ofNullable(job.holder()).map(has -> has.consumer().replica());
+        final Optional<GuestView> client = holder.flatMap(guests);
         final String state =
                 switch (job.phase()) {
                     case DELAYED, TIMED, STARTING, UNPLANNED -> "waiting";
@@ -155,10 +182,12 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values)
                 job.dueMs(),
                 job.error(),
                 job.repetition() == null ? null : job.repetition().schedule(),
-                job.holder() == null
-                        ? null
-                        : job.holder().consumer().replica().node().unsigned(),
-                display.isCurrent());
+                client.map(GuestView::host)
+                        .or(() -> holder.map(GroupMember::node))
+                        .map(NodeId::unsigned)
+                        .orElse(null),
+                display.isCurrent(),
+                client.map(GuestView::name).orElse(null));
         return new Content.Row(job.id(), view);
     }
 }

@@ -9,9 +9,13 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
 import io.totemic.map.Reason;
+import io.totemic.queue.core.QueueCommand;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.GuestCall;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.Visit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,9 +38,38 @@ final class QueueRequests implements ClientRequests {
 
     @Override
     public Running make(final Call.ToState call, final OpenState state, final Session session) {
-        return call instanceof Call.Consume consume
-                ? Running.of(consume(consume, (ProxyQueue) state, session))
-                : Running.of(answer(call, (ProxyQueue) state));
+        return make(call, (ProxyQueue) state, session, Optional.empty());
+    }
+
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session, final GuestCall guest) {
+        return make(call, (ProxyQueue) state, session, Optional.of(guest));
+    }
+
+    private Running make(
+            final Call.ToState call, final ProxyQueue queue, final Session session, final Optional<GuestCall> guest) {
+        if (!(call instanceof Call.Consume consume)) {
+            return Running.of(answer(call, queue, guest));
+        }
+        final Answer answer = consume(consume, queue, session, guest.map(GuestCall::visit), Optional.empty());
+        guest.map(GuestCall::visit).ifPresent(queue::onListed);
+        return Running.of(answer);
+    }
+
+    /** A consumer for which this node has no room is withdrawn, and its client hears that from its next call. */
+    @Override
+    public void onResumed(
+            final Call.ResumeSession call,
+            final StateName name,
+            final OpenState state,
+            final Session session,
+            final Visit visit) {
+        final ProxyQueue queue = (ProxyQueue) state;
+        call.consumers().stream()
+                .filter(kept -> kept.queue().equals(name.name()))
+                .forEach(kept ->
+                        consume(kept.toCall(call.session()), queue, session, Optional.of(visit), Optional.of(kept)));
+        queue.onListed(visit);
     }
 
     @Override
@@ -44,15 +77,19 @@ final class QueueRequests implements ClientRequests {
         return Optional.of(toConsumer((Call.ToConsumer) call, session));
     }
 
-    private static CompletionStage<Answer> answer(final Call call, final ProxyQueue queue) {
+    private static CompletionStage<Answer> answer(
+            final Call call, final ProxyQueue queue, final Optional<GuestCall> guest) {
         if (call instanceof Call.PutJob put) {
-            return queue.put(put.toJob()).thenApply(place -> new Answer.Effect(place.isPresent(), place.orElse(null)));
+            return queue.put(put.toJob(), guest)
+                    .thenApply(place -> new Answer.Effect(place.isPresent(), place.orElse(null)));
         }
         if (call instanceof Call.CancelJob cancel) {
-            return queue.cancel(cancel.id()).thenApply(Answer.Effect::of);
+            return queue.change(cancel.id(), new QueueCommand.Cancel(cancel.id()), guest)
+                    .thenApply(Answer.Effect::of);
         }
         if (call instanceof Call.RetryJob retry) {
-            return queue.retry(retry.id()).thenApply(Answer.Effect::of);
+            return queue.change(retry.id(), new QueueCommand.Retry(retry.id()), guest)
+                    .thenApply(Answer.Effect::of);
         }
         if (call instanceof Call.CountJobs count) {
             return queue.survey(count.deadAfter())
@@ -65,11 +102,23 @@ final class QueueRequests implements ClientRequests {
         return consumers.computeIfAbsent(session, absent -> new LinkedHashMap<>());
     }
 
-    private Answer consume(final Call.Consume call, final ProxyQueue queue, final Session session) {
+    private Answer consume(
+            final Call.Consume call,
+            final ProxyQueue queue,
+            final Session session,
+            final Optional<Visit> visit,
+            final Optional<Call.KeptConsumer> kept) {
         final Map<Long, SessionConsumer> own = consumersOf(session);
         final SessionConsumer known = own.get(call.consumer());
         if (known != null && !known.queue.equals(queue)) {
             return Refusal.ID_IN_USE.because("consumer " + call.consumer() + " has another queue: choose a new number");
+        }
+        // The replicas know the consumer of a guest by this number, and may still be withdrawing an earlier one.
+        if (visit.isPresent()
+                && known == null
+                && (!Limits.isId(call.consumer()) || queue.hasConsumer(visit.get(), call.consumer()))) {
+            return Refusal.ID_IN_USE.because(
+                    "consumer " + call.consumer() + " is being stopped, or is out of range: choose a new number");
         }
         final int usedSlots = consumers.values().stream()
                 .flatMap(each -> each.values().stream())
@@ -82,7 +131,7 @@ final class QueueRequests implements ClientRequests {
         try {
             own.computeIfAbsent(
                             call.consumer(),
-                            absent -> new SessionConsumer(queue, call, session.onNews(), clock.nowNs()))
+                            absent -> new SessionConsumer(queue, call, visit, kept, session.onNews(), clock.nowNs()))
                     .resize(call.slots());
             return new Answer.Done();
         } catch (final IllegalStateException noRoom) {
@@ -103,12 +152,17 @@ final class QueueRequests implements ClientRequests {
             consumer.onAsked(take.after(), clock.nowNs());
             return new Waiting(take.waitMs(), consumer::hasNews, consumer::report);
         }
+        if (consumer.isAdopting()) {
+            return Waiting.not(
+                    Refusal.NOT_ATTACHED.because("the queue has not taken over the jobs of the session yet"));
+        }
         final CompletableFuture<Boolean> effect =
                 call instanceof Call.EndJob end ? consumer.end(end) : consumer.extend((Call.ExtendJob) call);
         final var unused = effect.thenRun(session.onNews());
         final Supplier<Answer> answer = () -> effect.isDone() && !effect.isCompletedExceptionally()
                 ? Answer.Effect.of(effect.join())
-                : new Answer.NotDone(Reason.UNKNOWN, "the queue has not confirmed it");
+                : new Answer.NotDone(
+                        consumer.isOfGuest ? Reason.NOT_READY : Reason.UNKNOWN, "the queue has not confirmed it");
         return new Waiting(null, effect::isDone, answer);
     }
 
@@ -120,6 +174,11 @@ final class QueueRequests implements ClientRequests {
     @Override
     public void onEnded(final Session session, final boolean isPlanned) {
         consumersOf(session).values().forEach(consumer -> consumer.stop(isPlanned));
+        consumers.remove(session);
+    }
+
+    @Override
+    public void onMoved(final Session session) {
         consumers.remove(session);
     }
 

@@ -11,8 +11,8 @@ import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.RetryPolicy;
+import io.totemic.spi.Visit;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** The messages of a {@link QueueActor}. */
 sealed interface QueueSignal {
@@ -20,8 +20,31 @@ sealed interface QueueSignal {
     /** The state, the clock or the handlers may have changed. */
     record Review() implements QueueSignal {}
 
-    record Consume(long consumer, int slots, RetryPolicy policy, Consumer<Delivery> receiver, Runnable onOver)
+    /** Who runs the jobs of a consumer. Called by the actor. */
+    interface Receiver {
+        void onDelivery(Delivery delivery);
+
+        /** All claims that the consumer has brought from another node have been delivered. */
+        default void onAdopted() {}
+
+        /** The replicas have answered how this job has ended. */
+        default void onSettled(final JobClaim claim) {}
+    }
+
+    /** {@code isAdopted} if the consumer comes from another node. */
+    record Consume(long consumer, int slots, RetryPolicy policy, boolean isAdopted, Receiver receiver, Runnable onOver)
             implements QueueSignal {}
+
+    /** A message for the consumers of a guest, which have numbers of their own. */
+    record OfGuest(Visit visit, QueueSignal signal) implements QueueSignal {}
+
+    /** The message for the consumers of this guest, or for those of the node if there is none. */
+    static QueueSignal of(final Optional<Visit> guest, final QueueSignal signal) {
+        return guest.<QueueSignal>map(visit -> new OfGuest(visit, signal)).orElse(signal);
+    }
+
+    /** All consumers that the client has brought from another node have been added. */
+    record Listed() implements QueueSignal {}
 
     record Resize(long consumer, int slots) implements QueueSignal {}
 
@@ -33,7 +56,7 @@ sealed interface QueueSignal {
     record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
 
     /** Becomes an {@link Answered} after a pause, because a replica that is being erased refuses at once. */
-    record NotConfirmed(QueueCommand command) implements QueueSignal {}
+    record NotConfirmed(QueueSignal later) implements QueueSignal {}
 
     record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
 

@@ -9,9 +9,16 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobClaim;
+import io.totemic.spi.Visit;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
@@ -19,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
  * A consumer that a node runs for a client. Each job and each loss is news with a number, which is sent until the
  * client asks for what follows it. The actors of the gateway and of the queue both call this.
  */
-final class SessionConsumer {
+final class SessionConsumer implements QueueSignal.Receiver {
 
     private static final int PAGE_BYTES = 256 * 1024;
 
@@ -27,30 +34,88 @@ final class SessionConsumer {
     final String group;
 
     private final Runnable onNews;
+
+    /** Such a client keeps a job until the replicas have its end. Otherwise its next node would deliver it again. */
+    final boolean isOfGuest;
+
     private final ProxyQueue.Consumption consumption;
     private final Map<Long, Delivery> open = new TreeMap<>();
 
     /** For each piece of news, the number of its job. A job itself has the number of its news. */
     private final TreeMap<Long, Long> news = new TreeMap<>();
 
+    /** The jobs that the client has brought from another node, until the queue has said whether it still has them. */
+    private final Map<JobClaim, Long> brought = new LinkedHashMap<>();
+
+    /** Those that it has lost, and not ended yet. They keep their slots. */
+    private final Set<Long> gone = new HashSet<>();
+
+    private final Map<JobClaim, CompletableFuture<Void>> settling = new HashMap<>();
+    private final Map<Long, CompletableFuture<Boolean>> ending = new HashMap<>();
+    private boolean isAdopting;
     private int slots;
     private long lastNumber;
     private long sentUpTo;
     private long askedAtNs;
     private boolean isStopped;
 
-    /** {@code onNews} runs on any thread. */
-    SessionConsumer(final ProxyQueue queue, final Call.Consume call, final Runnable onNews, final long nowNs) {
+    /**
+     * Adds the consumer to its queue.
+     *
+     * @param visit empty if the session ends with this node
+     * @param kept empty unless the consumer comes from another node
+     * @param onNews runs on any thread
+     */
+    SessionConsumer(
+            final ProxyQueue queue,
+            final Call.Consume call,
+            final Optional<Visit> visit,
+            final Optional<Call.KeptConsumer> kept,
+            final Runnable onNews,
+            final long nowNs) {
         this.queue = queue;
         group = call.state().group();
         this.onNews = onNews;
-        askedAtNs = nowNs;
-        consumption = queue.consume(0, call.redelivery(), this::onDelivery);
+        // The actor of the queue may call back at once.
+        synchronized (this) {
+            askedAtNs = nowNs;
+            slots = call.slots();
+            isAdopting = kept.isPresent();
+            lastNumber = kept.map(Call.KeptConsumer::after).orElse(0L);
+            sentUpTo = lastNumber;
+            kept.ifPresent(
+                    had -> had.jobs().forEach(job -> brought.put(new JobClaim(job.id(), job.token()), job.number())));
+            consumption = visit.map(guest -> queue.consume(guest, call, isAdopting, this))
+                    .orElseGet(() -> queue.consume(slots, call.redelivery(), this::onDelivery));
+        }
+        isOfGuest = visit.isPresent();
     }
 
     synchronized void resize(final int newSlots) {
         slots = newSlots;
-        consumption.resize(slots);
+        consumption.resize(Math.max(0, slots - gone.size()));
+    }
+
+    /** Whether the queue has yet to say which of its jobs the client still has. */
+    synchronized boolean isAdopting() {
+        return isAdopting;
+    }
+
+    @Override
+    public synchronized void onAdopted() {
+        isAdopting = false;
+        if (!brought.isEmpty()) {
+            gone.addAll(brought.values());
+            brought.values().forEach(this::announce);
+            brought.clear();
+            resize(slots);
+        }
+        onNews.run();
+    }
+
+    @Override
+    public synchronized void onSettled(final JobClaim claim) {
+        Optional.ofNullable(settling.remove(claim)).ifPresent(settled -> settled.complete(null));
     }
 
     /** The most jobs that the node may have to hold for this consumer. */
@@ -58,19 +123,23 @@ final class SessionConsumer {
         return Math.max(slots, open.size());
     }
 
-    private synchronized void onDelivery(final Delivery delivery) {
+    @Override
+    public synchronized void onDelivery(final Delivery delivery) {
         if (isStopped) {
             delivery.end(Ending.RETURNED, "");
             return;
         }
-        final long number = lastNumber + 1;
+        final Long known = brought.remove(delivery.claim());
+        final long number = known == null ? lastNumber + 1 : known;
         open.put(number, delivery);
-        announce(number);
+        if (known == null) {
+            announce(number);
+        }
         final var unused = delivery.verdict().thenRun(() -> announce(number));
     }
 
     private synchronized void announce(final long job) {
-        if (open.containsKey(job)) {
+        if (isOpen(job)) {
             news.put(++lastNumber, job);
             if (news.size() == 1) {
                 onNews.run();
@@ -78,10 +147,14 @@ final class SessionConsumer {
         }
     }
 
+    private boolean isOpen(final long job) {
+        return open.containsKey(job) || gone.contains(job);
+    }
+
     synchronized void onAsked(final long after, final long nowNs) {
         askedAtNs = nowNs;
         news.headMap(Math.min(after, sentUpTo), true).clear();
-        news.values().removeIf(job -> !open.containsKey(job));
+        news.values().removeIf(job -> !isOpen(job));
     }
 
     synchronized boolean hasNews() {
@@ -109,7 +182,7 @@ final class SessionConsumer {
                         job.skipped().getAsLong(),
                         job.claim().token()));
                 bytes += jobs.get(jobs.size() - 1).bytes();
-            } else if (open.containsKey(item.getValue())) {
+            } else if (isOpen(item.getValue())) {
                 lost.add(item.getValue());
             }
         }
@@ -120,11 +193,23 @@ final class SessionConsumer {
     /** Tells whether this call has acknowledged the job, or for another ending whether it was still held. */
     synchronized CompletableFuture<Boolean> end(final Call.EndJob call) {
         final Delivery job = call.number() <= sentUpTo ? open.remove(call.number()) : null;
-        if (job == null) {
-            return CompletableFuture.completedFuture(false);
+        if (gone.remove(call.number())) {
+            resize(slots);
         }
+        if (job == null) {
+            return ending.getOrDefault(call.number(), CompletableFuture.completedFuture(false));
+        }
+        ending.values().removeIf(CompletableFuture::isDone);
+        final CompletableFuture<Void> settled = isOfGuest
+                ? settling.computeIfAbsent(job.claim(), absent -> new CompletableFuture<>())
+                : CompletableFuture.completedFuture(null);
         job.end(call.ending(), call.error());
-        return call.ending() == Ending.DONE ? job.verdict() : CompletableFuture.completedFuture(!job.isLost());
+        final CompletableFuture<Boolean> effect =
+                call.ending() == Ending.DONE ? job.verdict() : settled.thenApply(done -> !job.isLost());
+        if (isOfGuest) {
+            ending.put(call.number(), effect);
+        }
+        return effect;
     }
 
     synchronized CompletableFuture<Boolean> extend(final Call.ExtendJob call) {

@@ -20,6 +20,8 @@ import io.totemic.replicated.Usage;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
+import io.totemic.spi.GuestCall;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.From;
@@ -149,24 +151,43 @@ public final class ProxyTopic implements TopicStore, OpenState {
     }
 
     @Override
+    public boolean hasGuests() {
+        return true;
+    }
+
+    @Override
+    public void host(final GuestRequest request) {
+        replica.host(request);
+    }
+
+    @Override
     public Optional<String> obstacle() {
         return replica.obstacle();
     }
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        return publish(key, value, Optional.empty());
+    }
+
+    CompletionStage<Place> publish(final Bytes key, final Bytes value, final Optional<GuestCall> guest) {
         final AtomicReference<Place> confirmed = new AtomicReference<>();
-        return placeOf(replica.execute(new Draft<>((long) key.length() + value.length(), false, (state, spareTicks) -> {
-            confirmed.compareAndSet(null, state.last());
-            final long paddingBytes = services.budget().bytesOf(state.log().padding());
-            final boolean mayConfirm =
-                    replica.latest().orElseThrow().capabilities().has(Capability.CONFIRMED_EVENTS);
-            return new TopicCommand.Publish(
-                    key,
-                    value,
-                    limit(Retention.BYTES_MAX).forWrite(paddingBytes),
-                    mayConfirm ? confirmed.get() : Place.NONE);
-        })));
+        return placeOf(replica.execute(new Draft<>(
+                (long) key.length() + value.length(),
+                false,
+                (state, spareTicks) -> {
+                    confirmed.compareAndSet(null, state.last());
+                    final long paddingBytes =
+                            services.budget().bytesOf(state.log().padding());
+                    final boolean mayConfirm =
+                            replica.latest().orElseThrow().capabilities().has(Capability.CONFIRMED_EVENTS);
+                    return new TopicCommand.Publish(
+                            key,
+                            value,
+                            limit(Retention.BYTES_MAX).forWrite(paddingBytes),
+                            mayConfirm ? confirmed.get() : Place.NONE);
+                },
+                guest)));
     }
 
     @Override

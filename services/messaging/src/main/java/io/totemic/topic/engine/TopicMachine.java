@@ -9,7 +9,7 @@ import io.totemic.memory.Footprint;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.engine.InspectableMachine;
+import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.spi.Content;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** {@link TopicState} as a replicated state machine. */
 final class TopicMachine
-        implements InspectableMachine<TopicState, TopicCommand, TopicResult>,
+        implements HostingMachine<TopicState, TopicCommand, TopicResult>,
                 TimedMachine<TopicState, TopicCommand, TopicResult> {
 
     private static final Footprint.WhenFull WHEN_FULL =

@@ -11,6 +11,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
+import io.totemic.spi.GuestCall;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.StoredEvent;
@@ -25,7 +26,12 @@ final class TopicRequests implements ClientRequests {
 
     @Override
     public Running make(final Call.ToState call, final OpenState state, final Session session) {
-        return Running.of(answer(call, (ProxyTopic) state));
+        return Running.of(answer(call, (ProxyTopic) state, Optional.empty()));
+    }
+
+    @Override
+    public Running make(final Call.ToState call, final OpenState state, final Session session, final GuestCall guest) {
+        return Running.of(answer(call, (ProxyTopic) state, Optional.of(guest)));
     }
 
     @Override
@@ -44,9 +50,10 @@ final class TopicRequests implements ClientRequests {
         return Optional.of(new Followed(state::isClosed, takeChanges, () -> Place.NONE, subscription));
     }
 
-    private static CompletionStage<Answer> answer(final Call call, final ProxyTopic topic) {
+    private static CompletionStage<Answer> answer(
+            final Call call, final ProxyTopic topic, final Optional<GuestCall> guest) {
         if (call instanceof Call.Publish publish) {
-            return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value()))
+            return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value()), guest)
                     .thenApply(Answer.AtPlace::new);
         }
         if (call instanceof Call.ReadEvents read) {

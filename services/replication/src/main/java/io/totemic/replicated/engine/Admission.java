@@ -142,7 +142,8 @@ final class Admission<S, C, R> {
         for (final CallInOrder.Item<C> item : call.commands()) {
             final long request = clients.line().add(call.series(), item.call());
             clients.line().scopes().add(request, item.scope());
-            if (ended.isEmpty() && (!areSafe || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
+            final boolean isFit = areSafe && !isForOtherRing(item.command());
+            if (ended.isEmpty() && (!isFit || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
             } else {
                 submit(request, item.command());
@@ -152,6 +153,13 @@ final class Admission<S, C, R> {
             core.onGathered(effects);
             effects.drainTo(ReplicaEffect::applyTo, handler);
         }
+    }
+
+    /** The client may have made the command before it saw that an older build has joined. */
+    private boolean isForOtherRing(final C command) {
+        return command instanceof RepeatableMachine.Numbered<?> numbered
+                && numbered.guest() != null
+                && !core.admitsGuests();
     }
 
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {

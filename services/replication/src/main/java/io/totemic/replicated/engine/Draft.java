@@ -6,6 +6,8 @@ package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.spi.GuestCall;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -13,8 +15,19 @@ import java.util.function.Consumer;
  *
  * @param bytes about its length
  * @param isTimed whether it begins a time that is counted in ticks
+ * @param guest empty unless it is sent for the session of a client
  */
-public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker) {
+public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker, Optional<GuestCall> guest) {
+
+    /** Of this node. */
+    public Draft(final long bytes, final boolean isTimed, final Maker<S, C> maker) {
+        this(bytes, isTimed, maker, Optional.empty());
+    }
+
+    /** The same command from this sender, which is empty for this node. */
+    public Draft<S, C> from(final Optional<GuestCall> sender) {
+        return new Draft<>(bytes, isTimed, maker, sender);
+    }
 
     /** Runs on the actor of the service, once for each attempt. */
     @FunctionalInterface
@@ -51,7 +64,12 @@ public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker) {
 
             @Override
             public LockScope scope() {
-                return scope;
+                return guest.map(GuestCall::scope).orElse(scope);
+            }
+
+            @Override
+            public Optional<GuestCall> guest() {
+                return guest;
             }
 
             @Override

@@ -9,6 +9,8 @@ import io.totemic.memory.StateBudget;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** A state machine that can show its states to operators, and prepare them for a backup or a new life. */
@@ -55,6 +57,21 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return machine instanceof InspectableMachine<S, C, R> inspectable
                 ? inspectable.beginningAt(state, place)
                 : state;
+    }
+
+    /** Whether the sessions of clients can be guests of the states. */
+    default boolean hasGuests() {
+        return false;
+    }
+
+    /** Called by any thread. */
+    default List<GuestView> guestsOf(final S state) {
+        return List.of();
+    }
+
+    /** The state as it is sent to a build that knows no guests. The next round removes them in any case. */
+    default S withoutGuests(final S state) {
+        return state;
     }
 
     /** The size of a state. Called after each command. */

@@ -280,7 +280,11 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
-        snapshots.take(effect.round(), state);
+        snapshots.take(
+                effect.round(),
+                !effect.hasGuests() && machine instanceof InspectableMachine<S, C, R> inspectable
+                        ? inspectable.withoutGuests(state)
+                        : state);
     }
 
     @Override

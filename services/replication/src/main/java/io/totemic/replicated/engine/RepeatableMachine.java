@@ -12,12 +12,14 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
 import io.totemic.spi.Content;
+import io.totemic.spi.GuestView;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -40,11 +42,33 @@ final class RepeatableMachine<S, C, R>
      * @param number counts the commands of the client, from 1
      * @param heardBelow the client no longer needs the answers to commands with smaller numbers
      * @param isRepeated whether the command may have been executed before
+     * @param guest null unless the command concerns the session of a client
      */
-    record Numbered<C>(Place client, long number, long heardBelow, boolean isRepeated, C command) {}
+    record Numbered<C>(Place client, long number, long heardBelow, boolean isRepeated, GuestCommand guest, C command) {
 
-    /** The state of the wrapped machine, and the answers that were given. */
-    record Remembered<S, R>(S state, Sessions<R> answered) {}
+        /** Of the node itself. */
+        Numbered(
+                final Place client,
+                final long number,
+                final long heardBelow,
+                final boolean isRepeated,
+                final C command) {
+            this(client, number, heardBelow, isRepeated, null, command);
+        }
+    }
+
+    /** The state of the wrapped machine, the answers that were given to nodes, and the sessions of clients. */
+    record Remembered<S, R>(S state, Sessions<R> answered, Guests<R> guests) {
+
+        /** Without guests. */
+        Remembered(final S state, final Sessions<R> answered) {
+            this(state, answered, Guests.none());
+        }
+
+        Remembered<S, R> with(final Guests<R> others) {
+            return new Remembered<>(state, answered, others);
+        }
+    }
 
     /**
      * The result of a command.
@@ -52,15 +76,44 @@ final class RepeatableMachine<S, C, R>
      * @param client the place at which its client registered
      * @param isKnown false if the command was repeated and its client has been forgotten: it may have been executed
      * @param answer null if it is not known, and for a registration
+     * @param refusal null unless the command of a guest was not executed
      */
-    record Result<R>(Place client, boolean isKnown, R answer) {}
+    record Result<R>(Place client, boolean isKnown, R answer, GuestCommand.Refusal refusal) {
+
+        Result(final Place client, final boolean isKnown, final R answer) {
+            this(client, isKnown, answer, null);
+        }
+
+        static <R> Result<R> refused(final GuestCommand.Refusal refusal) {
+            return new Result<>(Place.NONE, true, null, refusal);
+        }
+    }
 
     private final StateMachine<S, C, R> machine;
     private final boolean hasSessions;
 
+    /** Null unless the states of the machine have guests. */
+    private final GuestRules<S, C, R> rules;
+
     RepeatableMachine(final StateMachine<S, C, R> machine, final boolean hasSessions) {
         this.hasSessions = hasSessions;
         this.machine = machine;
+        rules = machine instanceof HostingMachine<S, C, R> hosting ? new GuestRules<>(hosting) : null;
+    }
+
+    @Override
+    public boolean hasGuests() {
+        return rules != null;
+    }
+
+    @Override
+    public List<GuestView> guestsOf(final Remembered<S, R> state) {
+        return rules == null ? List.of() : state.guests().views(rules.machine().consumersOf(state.state()));
+    }
+
+    @Override
+    public Remembered<S, R> withoutGuests(final Remembered<S, R> state) {
+        return rules == null ? state : new Remembered<>(rules.machine().forOlderBuild(state.state()), state.answered());
     }
 
     @Override
@@ -75,8 +128,28 @@ final class RepeatableMachine<S, C, R>
         final Place client = command.client();
         if (hasSessions && client.equals(Place.NONE)) {
             return new Applied<>(
-                    new Remembered<>(state.state(), answered.begin(place)), new Result<>(place, true, null));
+                    new Remembered<>(state.state(), answered.begin(place), state.guests()),
+                    new Result<>(place, true, null));
         }
+        if (command.guest() != null && !(command.guest() instanceof GuestCommand.Send)) {
+            return new Applied<>(rules.apply(state, command.guest(), sender, place), new Result<>(client, true, null));
+        }
+        if (!(command.guest() instanceof GuestCommand.Send send)) {
+            return execute(state, command, sender, place);
+        }
+        final Guest guest = GuestRules.senderOf(send, state.guests()).orElse(null);
+        if (guest == null) {
+            return new Applied<>(state, Result.refused(GuestCommand.Refusal.NOT_HOSTED));
+        }
+        return send.number() == 0
+                ? execute(state, command, guest.member(), place)
+                : rules.write(state, command, send, guest, place);
+    }
+
+    private Applied<Remembered<S, R>, Result<R>> execute(
+            final Remembered<S, R> state, final Numbered<C> command, final GroupMember sender, final Place place) {
+        final Sessions<R> answered = state.answered();
+        final Place client = command.client();
         final R known = answered.answerTo(client, command.number());
         if (known != null) {
             return new Applied<>(state, new Result<>(client, true, known));
@@ -90,21 +163,27 @@ final class RepeatableMachine<S, C, R>
                         applied.state(),
                         hasSessions
                                 ? answered.with(client, command.number(), command.heardBelow(), applied.result())
-                                : answered),
+                                : answered,
+                        state.guests()),
                 new Result<>(client, true, applied.result()));
     }
 
     @Override
     public Remembered<S, R> retain(
             final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
-        return new Remembered<>(machine.retain(state.state(), stayed, place), state.answered());
+        return rules == null
+                ? new Remembered<>(machine.retain(state.state(), stayed, place), state.answered())
+                : rules.retain(state, stayed, place);
     }
 
     @Override
     public Content contentOf(final Remembered<S, R> state) {
-        return InspectableMachine.contentOf(machine, state.state());
+        return rules == null
+                ? InspectableMachine.contentOf(machine, state.state())
+                : rules.machine().contentOf(state.state(), state.guests()::find);
     }
 
+    /** A backup has no guests. */
     @Override
     public Remembered<S, R> forBackup(final Remembered<S, R> state) {
         return new Remembered<>(InspectableMachine.forBackup(machine, state.state()), state.answered());
@@ -115,26 +194,40 @@ final class RepeatableMachine<S, C, R>
         if (!(machine instanceof InspectableMachine<S, C, R> inspectable)) {
             return state;
         }
+        final UnaryOperator<R> renumber = result -> inspectable.renumberedResult(result, places);
         return new Remembered<>(
                 inspectable.renumbered(state.state(), places),
-                state.answered().withEach(result -> inspectable.renumberedResult(result, places)));
+                state.answered().withEach(renumber),
+                rules == null ? state.guests() : state.guests().withEach(renumber, rules.machine()::bytesOf));
     }
 
     @Override
     public Remembered<S, R> beginningAt(final Remembered<S, R> state, final Place place) {
-        return new Remembered<>(InspectableMachine.beginningAt(machine, state.state(), place), state.answered());
+        return new Remembered<>(
+                InspectableMachine.beginningAt(machine, state.state(), place), state.answered(), state.guests());
     }
 
     @Override
     public Footprint footprintOf(final Remembered<S, R> state) {
-        return InspectableMachine.footprintOf(machine, state.state());
+        final Footprint size = InspectableMachine.footprintOf(machine, state.state());
+        return state.guests().isEmpty()
+                ? size
+                : new Footprint(
+                        size.whenFull(),
+                        size.heapBytes() + state.guests().heapBytes(),
+                        size.bytes(),
+                        size.limitBytes(),
+                        size.entries());
     }
 
-    static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> commands) {
+    /**
+     * The bytes of an application's own commands may begin with anything, so only {@code hasGuests} looks for a guest.
+     */
+    static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> commands, final boolean hasGuests) {
         return new PayloadCodec<>() {
             @Override
             public byte[] encode(final Numbered<C> numbered) {
-                final byte[] command = numbered.command() == null ? new byte[0] : commands.encode(numbered.command());
+                final byte[] command = GuestCodecs.encode(numbered, commands);
                 return ByteBuffer.allocate(4 * Long.BYTES + 1 + command.length)
                         .putLong(numbered.client().life())
                         .putLong(numbered.client().index())
@@ -153,9 +246,9 @@ final class RepeatableMachine<S, C, R>
                     final long number = buffer.getLong();
                     final long heardBelow = buffer.getLong();
                     final boolean isRepeated = buffer.get() != 0;
-                    final C command =
-                            client.equals(Place.NONE) ? null : commands.decode(take(buffer, buffer.remaining()));
-                    return new Numbered<>(client, number, heardBelow, isRepeated, command);
+                    final GuestCommand guest = hasGuests ? GuestCodecs.takeCommand(buffer) : null;
+                    final C command = client.equals(Place.NONE) ? null : GuestCodecs.takeRest(buffer, guest, commands);
+                    return new Numbered<>(client, number, heardBelow, isRepeated, guest, command);
                 } catch (final BufferUnderflowException e) {
                     throw new UnreadableMessageException("a command has " + payload.length + " bytes", e);
                 }
@@ -227,7 +320,7 @@ final class RepeatableMachine<S, C, R>
                         final long heardAt = buffer.getLong();
                         final TreeMap<Long, R> answers = new TreeMap<>();
                         for (int left = buffer.getInt(); left > 0; left--) {
-                            answers.put(buffer.getLong(), results.decode(take(buffer, buffer.getInt())));
+                            answers.put(buffer.getLong(), results.decode(GuestCodecs.take(buffer, buffer.getInt())));
                         }
                         sessions.put(client, new Sessions.Session<>(heardAt, Answers.of(TreePMap.from(answers))));
                     }
@@ -242,14 +335,5 @@ final class RepeatableMachine<S, C, R>
     private static void put(final DataOutputStream out, final byte[] bytes) throws IOException {
         out.writeInt(bytes.length);
         out.write(bytes);
-    }
-
-    private static byte[] take(final ByteBuffer buffer, final int length) {
-        if (length < 0 || length > buffer.remaining()) {
-            throw new BufferUnderflowException();
-        }
-        final byte[] bytes = new byte[length];
-        buffer.get(bytes);
-        return bytes;
     }
 }

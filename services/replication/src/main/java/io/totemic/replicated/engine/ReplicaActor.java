@@ -165,13 +165,19 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
                         services.resources().configured().size() == 1,
                         usage == Usage.LEASED_READS,
-                        resources.kept().isPresent()),
+                        resources.kept().isPresent(),
+                        machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasGuests()),
                 new Replica.Past(
                         stored.number(),
                         stored.ringSeq(),
                         stored.cluster(),
                         loaded == null ? null : loaded.recovered(),
                         tail));
+        core.knowAsNewIf(roster -> services.resources()
+                .lives()
+                .census()
+                .filter(census -> census.isOf(roster) && census.lacks(group.name()))
+                .isPresent());
         recovery = new ForcedRecovery(services, core);
         daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
         report = new ReplicaReport(group.name(), core, reasons, resources, daemons);
@@ -435,6 +441,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         resources
                 .registration()
                 .show(isDurable || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
+        if (machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasGuests()) {
+            resources.registration().showGuests(() -> inspectable.guestsOf(shown));
+        }
         final View<S> view = view();
         audience.publish(view);
         clients.line()

@@ -30,6 +30,7 @@ import io.totemic.replicated.engine.RepeatableMachine.Result;
 import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
 import io.totemic.replicated.engine.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -75,6 +76,8 @@ public final class ReplicaClient<S, C, R> {
     private record Told<S, R>(ReplicaClient<S, ?, R> to, ClientLine.News<Remembered<S, R>, Result<R>> news)
             implements Signal<S, R> {}
 
+    private record ForGuests<S, R>(GuestRequest request) implements Signal<S, R> {}
+
     private record Due<S, R>(Task task) implements Signal<S, R> {}
 
     private record PatienceDue<S, R>(Patience.Due due) implements Signal<S, R> {}
@@ -85,6 +88,7 @@ public final class ReplicaClient<S, C, R> {
         RESUME,
         CHECK_PROGRESS,
         TICK,
+        GUESTS,
         DESTROY,
         END_DRAINING,
         STOP
@@ -102,6 +106,7 @@ public final class ReplicaClient<S, C, R> {
     private final Patience<?> patience;
     private final TickTimer<S, C, R> ticks;
     private final Closing closing;
+    private final Reception<S, C, R> reception = new Reception<>(this);
     private final SendCredit credit;
     private final TreeMap<Long, PendingCommand<S, C, R>> calls = new TreeMap<>();
     /** The credit of calls that were given up in flight, which returns with their answers. */
@@ -168,13 +173,26 @@ public final class ReplicaClient<S, C, R> {
             final ReplicatedType<S, C, R> type) {
         final ReplicationSettings<S, C> settings = type.settings();
         final PayloadCodec<S> states = SerializedPayloads.tolerant(settings.states());
-        return type.hasSessions()
-                ? settings.with(
-                        RepeatableMachine.commands(settings.commands()),
-                        RepeatableMachine.states(
-                                states,
-                                SerializedPayloads.tolerant(type.results().orElseThrow())))
-                : settings.with(WithoutSessions.commands(settings.commands()), WithoutSessions.states(states));
+        final Optional<PayloadCodec<R>> results = type.results().map(SerializedPayloads::tolerant);
+        final PayloadCodec<Remembered<S, R>> remembered = results.map(known -> RepeatableMachine.states(states, known))
+                .orElseGet(() -> WithoutSessions.states(states));
+        final boolean hasGuests = type.machine() instanceof HostingMachine<S, C, R>;
+        return settings.with(
+                type.hasSessions()
+                        ? RepeatableMachine.commands(settings.commands(), hasGuests)
+                        : WithoutSessions.commands(settings.commands(), hasGuests),
+                type.machine() instanceof HostingMachine<S, C, R> hosting
+                        ? GuestCodecs.states(remembered, results, hosting::bytesOf)
+                        : remembered);
+    }
+
+    /** What the actor of the service must be sent, so that this request reaches {@link #on}. */
+    public static <S, R> Signal<S, R> signalOf(final GuestRequest request) {
+        return new ForGuests<>(request);
+    }
+
+    public Reception<S, C, R> reception() {
+        return reception;
     }
 
     public TickTimer<S, C, R> ticks() {
@@ -320,6 +338,7 @@ public final class ReplicaClient<S, C, R> {
         ended = Optional.of(ended.orElse(reason));
         credit.close();
         ticks.stop();
+        reception.end(ended.orElseThrow());
         final String why = ended.orElseThrow().explanation();
         List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(why), new Unknown<>(why)));
         releaseReads();
@@ -347,6 +366,8 @@ public final class ReplicaClient<S, C, R> {
         if (signal instanceof Told<S, R> told && equals(told.to)) {
             told.news.observation().ifPresent(this::onObserved);
             onAnswers(told.news.answers());
+        } else if (signal instanceof ForGuests<S, R> wrapped) {
+            reception.on(wrapped.request);
         } else if (signal instanceof Named<S, R> named) {
             onNamed(named.answer);
         } else if (signal instanceof PatienceDue<S, R> due) {
@@ -357,6 +378,7 @@ public final class ReplicaClient<S, C, R> {
                 case RESUME -> resume();
                 case CHECK_PROGRESS -> checkProgress();
                 case TICK -> ticks.onDue();
+                case GUESTS -> reception.onDue();
                 case DESTROY -> closing.askToDestroy();
                 case END_DRAINING -> closing.onDrainingOver();
                 case STOP -> closing.onHandedOver();
@@ -386,6 +408,7 @@ public final class ReplicaClient<S, C, R> {
         if (ended.isEmpty()) {
             ticks.onObserved(latest);
         }
+        reception.onObserved(latest, observation.view().state().guests());
         // A caller who hears of the end must find the service ended.
         observer.accept(latest);
         latest.ended().ifPresent(this::end);

@@ -18,6 +18,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
+import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import java.util.Optional;
@@ -37,6 +38,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
     private final HeldLocks locks;
+    private final boolean hasGuests;
     private final Supplier<Optional<String>> obstacle;
     private volatile Optional<Observation<S>> latest = Optional.empty();
 
@@ -47,6 +49,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
      */
     public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type, final Runnable onChange) {
         final NodeServices services = NodeServices.of(node);
+        hasGuests = type.machine() instanceof HostingMachine<S, C, R>;
         locks = services.resources().heldLocks();
         final Runnable unexpect = services.registry().expect(type.group());
         actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
@@ -72,6 +75,16 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     @Override
     public Optional<String> obstacle() {
         return role() == Role.SERVING ? Optional.empty() : obstacle.get().or(() -> Optional.of("it is starting"));
+    }
+
+    @Override
+    public boolean hasGuests() {
+        return hasGuests;
+    }
+
+    @Override
+    public void host(final GuestRequest request) {
+        actor.tell(new ReplicaSignal.ForClient<>(ReplicaClient.signalOf(request)));
     }
 
     /** A new state has forgotten nothing. */

@@ -6,6 +6,7 @@ package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -37,6 +38,11 @@ public interface Request<S, C, R> {
         return LockScope.NONE;
     }
 
+    /** Empty unless the command is sent for the session of a client. */
+    default Optional<GuestCall> guest() {
+        return Optional.empty();
+    }
+
     /** Why the command cannot be sent to the members that this replica has now; empty if it can. */
     default Optional<String> refusalOn(final Observation<S> replica) {
         return Optional.empty();
@@ -48,7 +54,13 @@ public interface Request<S, C, R> {
     }
 
     /** A command that is always the same. */
-    record Fixed<S, C, R>(C command, long bytes, boolean isAdmitted, LockScope scope, Consumer<Answer<R>> client)
+    record Fixed<S, C, R>(
+            C command,
+            long bytes,
+            boolean isAdmitted,
+            LockScope scope,
+            Optional<GuestCall> guest,
+            Consumer<Answer<R>> client)
             implements Request<S, C, R> {
         @Override
         public C command(final Observation<S> replica) {
@@ -67,6 +79,6 @@ public interface Request<S, C, R> {
     }
 
     static <S, C, R> Request<S, C, R> of(final C command, final LockScope scope, final Consumer<Answer<R>> client) {
-        return new Fixed<>(command, 0, false, scope, client);
+        return new Fixed<>(command, 0, false, scope, Optional.empty(), client);
     }
 }

@@ -98,8 +98,12 @@ final class StartingReplica<S, C, R> {
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
-            services().resources().lives().store(group, LifeStore.Life.NONE, () -> {
-                if (services().resources().lives().isFailing()) {
+            final LifeStore lives = services().resources().lives();
+            lives.census()
+                    .filter(census -> !census.lacks(group))
+                    .ifPresent(census -> lives.store(census.without(group)));
+            lives.store(group, LifeStore.Life.NONE, () -> {
+                if (lives.isFailing()) {
                     forgotten.completeExceptionally(new IOException("the file of lives cannot be written"));
                 } else {
                     forgotten.complete(Done.getInstance());

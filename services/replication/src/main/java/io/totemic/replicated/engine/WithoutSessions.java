@@ -5,9 +5,12 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
+import io.totemic.UnreadableMessageException;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.RepeatableMachine.Numbered;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
 import java.util.function.Function;
 
 /**
@@ -18,8 +21,24 @@ import java.util.function.Function;
 final class WithoutSessions {
     private WithoutSessions() {}
 
-    static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> codec) {
-        return new Unwrapping<>(codec, Numbered::command, command -> new Numbered<>(Place.NONE, 0, 0, false, command));
+    static <C> PayloadCodec<Numbered<C>> commands(final PayloadCodec<C> codec, final boolean hasGuests) {
+        return new PayloadCodec<>() {
+            @Override
+            public byte[] encode(final Numbered<C> numbered) {
+                return GuestCodecs.encode(numbered, codec);
+            }
+
+            @Override
+            public Numbered<C> decode(final byte[] payload) {
+                try {
+                    final ByteBuffer buffer = ByteBuffer.wrap(payload);
+                    final GuestCommand guest = hasGuests ? GuestCodecs.takeCommand(buffer) : null;
+                    return new Numbered<>(Place.NONE, 0, 0, false, guest, GuestCodecs.takeRest(buffer, guest, codec));
+                } catch (final BufferUnderflowException e) {
+                    throw new UnreadableMessageException("a command has " + payload.length + " bytes", e);
+                }
+            }
+        };
     }
 
     static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<S> codec) {

@@ -98,7 +98,7 @@ final class RepeatableMachineTest {
 
         final PayloadCodec<Remembered<String, String>> states = RepeatableMachine.states(TEXTS, TEXTS);
         assertThat(states.decode(states.encode(state))).isEqualTo(state);
-        final PayloadCodec<Numbered<String>> commands = RepeatableMachine.commands(TEXTS);
+        final PayloadCodec<Numbered<String>> commands = RepeatableMachine.commands(TEXTS, false);
         for (final Numbered<String> command : Arrays.asList(
                 new Numbered<>(client, 7, 5, true, "c"), new Numbered<String>(Place.NONE, 0, 0, false, null))) {
             assertThat(commands.decode(commands.encode(command))).isEqualTo(command);
@@ -113,7 +113,7 @@ final class RepeatableMachineTest {
 
         assertThatThrownBy(() -> states.decode(Arrays.copyOf(bytes, bytes.length - 1)))
                 .isInstanceOf(UnreadableMessageException.class);
-        assertThatThrownBy(() -> RepeatableMachine.commands(TEXTS).decode(new byte[8]))
+        assertThatThrownBy(() -> RepeatableMachine.commands(TEXTS, false).decode(new byte[8]))
                 .isInstanceOf(UnreadableMessageException.class);
     }
 

@@ -31,7 +31,7 @@ public final class RepeatableTargets {
         final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
         final Remembered<S, R> state = after(repeatable, example);
         return new CodecTarget<>(
-                RepeatableMachine.commands(commands),
+                RepeatableMachine.commands(commands, true),
                 List.of(numbered(1, example), numbered(2, example)),
                 command -> repeatable.apply(state, command, SENDER, PLACE));
     }

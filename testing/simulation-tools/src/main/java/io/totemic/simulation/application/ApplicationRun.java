@@ -118,6 +118,7 @@ public final class ApplicationRun {
             }
             if (setup.isOlderBuild()) {
                 final Capabilities newest = Capabilities.NONE
+                        .plus(Capability.LASTING_SESSIONS.number())
                         .plus(Capability.JOINT_GUARANTEES.number())
                         .plus(Capability.BUSY_NETWORKS.number());
                 cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));

@@ -35,12 +35,7 @@ final class ClientFault implements Episode {
             case CUT_OFF -> victim.client().cutOff();
             case SLOW -> victim.client().delay(stage.upTo(DELAY_MAX));
         }
-        // A slow client keeps its session, and the manual lets it keep its locks for as long.
-        final List<Workload> workloads = kind == Kind.SLOW
-                ? application.workloadsOf(application.instances()).stream()
-                        .filter(workload -> workload instanceof Records || workload instanceof Events)
-                        .toList()
-                : application.workloadsOf(application.instances());
+        final List<Workload> workloads = application.workloadsOf(application.instances());
         final Diagnoses diagnoses =
                 new Diagnoses(stage, cast.operator(), stage.hosts().nodes());
         final Progress progress = new Progress(stage, workloads);

@@ -93,8 +93,8 @@ final class RightsTest {
             assertThat(call(overtaken, new Call.Heartbeat(session, 0))).hasOnlyElementsOfType(Answer.Status.class);
             cluster.runFor(Duration.ofSeconds(3));
         }
-        assertThat(call(withoutUsed, new Call.Heartbeat(session, 0))).containsExactly(new Answer.SessionEnded());
-        assertThat(call(SHOP, new Call.Heartbeat(session, 0))).containsExactly(new Answer.SessionEnded());
+        assertThat(call(withoutUsed, new Call.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
+        assertThat(call(SHOP, new Call.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
 
         final Call next = new Call.Acquire(session(), 1, "shop/a", null, false, null, 5_000L);
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.WAITING);

@@ -15,14 +15,20 @@ import java.util.List;
 public final class KeeperRing extends Ring {
     private static final int NODES = 3;
 
+    private final Hosts hosts;
+
     public KeeperRing(final RingOptions options) {
-        super(
-                options,
-                Hosts.LOOPBACK,
-                NODES,
-                options.encrypted()
-                        .configuration(Hosts.LOOPBACK, NODES, List.of("token: 3000"))
-                        .with("totemic", "keep: yes", "silence: 900"));
+        this(options, Hosts.LOOPBACK);
+    }
+
+    KeeperRing(final RingOptions options, final Hosts hosts) {
+        super(options, hosts, NODES, options.encrypted().configuration(hosts, NODES, List.of("token: 3000")).with("totemic", "keep: yes", "silence: 900"));
+        this.hosts = hosts;
+    }
+
+    /** Where a keeper serves clients. */
+    String address(final int node) {
+        return hosts.equals(Hosts.LOOPBACK) ? address(options(), node) : hosts.address(node) + ":7627";
     }
 
     @Override
@@ -33,7 +39,7 @@ public final class KeeperRing extends Ring {
                 List.of(Commands.OWN_SCHEDULING_GROUP),
                 Commands.totemic("node"),
                 List.of(
-                        "--https=" + address(options(), node),
+                        "--https=" + address(node),
                         "--https-certificate=" + Credentials.CERTIFICATE,
                         "--https-key=" + Credentials.KEY,
                         "--client-token-file=" + Credentials.TOKEN));

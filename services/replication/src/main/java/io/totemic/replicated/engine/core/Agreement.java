@@ -322,7 +322,7 @@ final class Agreement {
         if (restores.isAny() && !isAskedToBegin && (restores.differ() || !isEverybody())) {
             return false;
         }
-        if (!isNewLife() || isAskedToBegin) {
+        if (!isNewLife() || isAskedToBegin || isKnownToBeNew()) {
             return true;
         }
         return switch (newLife) {
@@ -330,6 +330,27 @@ final class Agreement {
             case WHEN_COMPLETE -> isEverybody();
             case WHEN_QUORATE -> true;
         };
+    }
+
+    /**
+     * Whether no absent node can have the state. A census names each durable state that is older than itself. A later
+     * one was stored by a majority of the same roster, and one of those is a member that has kept its census, and so
+     * its disk.
+     */
+    private boolean isKnownToBeNew() {
+        if (!capabilities.has(Capability.LASTING_SESSIONS) || !hasRoster() || configuredReplicas() > 0) {
+            return false;
+        }
+        final NodeSet knowing = reports.nodesWhere(report ->
+                report.provenance().hasDisk() && told.get(report.member()).knowsAsNew());
+        return isUntouched()
+                && isDurable()
+                && 2 * knowing.and(roster.nodes()).size() > roster.nodes().size();
+    }
+
+    /** Whether all members know the sessions of clients. */
+    boolean admitsGuests() {
+        return capabilities.has(Capability.LASTING_SESSIONS);
     }
 
     /**

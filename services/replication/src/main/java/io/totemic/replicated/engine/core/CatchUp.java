@@ -125,12 +125,13 @@ final class CatchUp {
         if (!agreement.source().equals(self)) {
             return;
         }
-        final Optional<Version> base = earliestBase(agreement.basesOfLagging());
+        final Optional<Version> base = earliestBase(agreement.basesOfLagging())
+                .filter(earliest -> agreement.admitsGuests() || !tail.mayHaveGuestsAfter(earliest));
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
         } else {
-            out.add(new StateEffect.TakeSnapshot(agreement.round()));
+            out.add(new StateEffect.TakeSnapshot(agreement.round(), agreement.admitsGuests()));
         }
     }
 

@@ -8,6 +8,9 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
+import java.util.Collections;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** The entries that one replica has applied: gives each its version, and knows how far they are confirmed. */
 final class History {
@@ -62,7 +65,11 @@ final class History {
     }
 
     /** Applies the round itself as an entry, so that the states of two rings never have the same version. */
-    void applyRound(final Agreement agreement, final Position decidedAt, final Effects<ReplicaEffect> out) {
+    void applyRound(
+            final Agreement agreement,
+            final Position decidedAt,
+            final boolean hasGuests,
+            final Effects<ReplicaEffect> out) {
         final Version before = version;
         final Version begun = agreement.isNewLife() || agreement.isAdoption()
                 ? agreement.newLifeOf(before, decidedAt)
@@ -75,7 +82,12 @@ final class History {
                 begun);
         agreement.renumbering(begun).ifPresent(renumbering -> out.add(new StateEffect.Renumber(renumbering)));
         version = begun.after(agreement.round().opener(), agreement.round().number());
-        final LogEntry.Agreed agreed = new LogEntry.Agreed(version, agreement.durableReplicas(), agreement.stayed());
+        final SortedSet<GroupMember> stayed = new TreeSet<>(agreement.stayed());
+        if (hasGuests && agreement.admitsGuests()) {
+            stayed.add(LogEntry.Agreed.GUESTS);
+        }
+        final LogEntry.Agreed agreed =
+                new LogEntry.Agreed(version, agreement.durableReplicas(), Collections.unmodifiableSortedSet(stayed));
         catchUp.onApplied(agreed);
         out.add(new StateEffect.Retain(before, agreed));
         isPrefixOfOneOrder = true;

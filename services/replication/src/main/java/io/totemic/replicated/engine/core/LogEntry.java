@@ -65,6 +65,10 @@ public sealed interface LogEntry {
 
     /** The members have agreed to continue, as so many replicas. */
     record Agreed(Version version, int replicas, SortedSet<GroupMember> stayed) implements LogEntry {
+
+        /** Is among those that stayed if the state keeps its guests. No replica and no guest has this number. */
+        public static final GroupMember GUESTS = new GroupMember(NodeId.of(1), -1);
+
         @Override
         public int sizeBytes() {
             return 1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES;

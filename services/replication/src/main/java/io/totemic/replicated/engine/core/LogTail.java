@@ -88,6 +88,9 @@ public final class LogTail {
     private long allowedBytes = BYTES_MAX;
     private long bytes;
     private boolean isShort;
+    /** The index of the last round that has kept guests. */
+    private long lastWithGuests;
+
     private Version end = Version.UNKNOWN;
 
     /** An empty tail of a state that is sent in chunks of this length. */
@@ -109,6 +112,9 @@ public final class LogTail {
 
     /** This entry was applied. A tail does not reach into an earlier life. */
     public void add(final LogEntry entry) {
+        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.GUESTS)) {
+            lastWithGuests = entry.version().index();
+        }
         if (!end.isKnown()
                 || entry.version().life() != end.life()
                 || entry.version().index() != end.index() + 1) {
@@ -190,5 +196,10 @@ public final class LogTail {
                 .filter(segment -> segment.base.index() <= version.index())
                 .count();
         return begun == 0 ? List.of() : segments.stream().skip(begun - 1).toList();
+    }
+
+    /** Whether a replica that has never known guests might meet their commands in the entries after this version. */
+    boolean mayHaveGuestsAfter(final Version base) {
+        return Long.compareUnsigned(lastWithGuests, base.index()) > 0;
     }
 }

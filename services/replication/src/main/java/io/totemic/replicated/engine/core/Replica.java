@@ -16,6 +16,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * One replica of a state machine: decides what it sends, and when a command is applied and answered.
@@ -136,6 +137,16 @@ public final class Replica {
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
     public boolean isNew() {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
+    }
+
+    /** Whether all members of the ring know the sessions of clients. */
+    public boolean admitsGuests() {
+        return ring.has(Capability.LASTING_SESSIONS);
+    }
+
+    /** Sets what says whether, by the census of this node, no node of a roster has had this state before. */
+    public void knowAsNewIf(final Predicate<AgreedRoster> condition) {
+        rounds.knowAsNewIf(condition);
     }
 
     /** Whether there is a quorum provider. */

@@ -46,6 +46,7 @@ public sealed interface ReplicaMessage {
      * @param hasLeasedReads the setting of the sender
      * @param isKeeper whether the sender goes by the settings of the other members; only keepers send it
      * @param confirmed how far the sender has seen its entries confirmed; {@link Mark#NONE} if it cannot tell
+     * @param knowsAsNew whether the census of its node, taken with the roster of this round, lacks the state
      */
     record Tell(
             Round round,
@@ -57,11 +58,22 @@ public sealed interface ReplicaMessage {
             List<Version> bases,
             boolean hasLeasedReads,
             boolean isKeeper,
-            Mark confirmed)
+            Mark confirmed,
+            boolean knowsAsNew)
             implements ReplicaMessage {
         Tell with(final Provenance other) {
             return new Tell(
-                    round, version, isWitnessed, newLife, other, counting, bases, hasLeasedReads, isKeeper, confirmed);
+                    round,
+                    version,
+                    isWitnessed,
+                    newLife,
+                    other,
+                    counting,
+                    bases,
+                    hasLeasedReads,
+                    isKeeper,
+                    confirmed,
+                    knowsAsNew);
         }
     }
 
@@ -169,7 +181,7 @@ public sealed interface ReplicaMessage {
             return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
-            final boolean hasMark = !tell.confirmed.equals(Mark.NONE);
+            final boolean hasMark = !tell.confirmed.equals(Mark.NONE) || tell.knowsAsNew;
             final ByteBuffer buffer = begin(
                     3,
                     tell.round,
@@ -180,7 +192,8 @@ public sealed interface ReplicaMessage {
                             + 2
                             + tell.bases.size() * Version.BYTES
                             + (tell.isKeeper || hasMark ? 1 : 0)
-                            + (hasMark ? Mark.BYTES : 0));
+                            + (hasMark ? Mark.BYTES : 0)
+                            + (tell.knowsAsNew ? 1 : 0));
 
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
@@ -189,7 +202,10 @@ public sealed interface ReplicaMessage {
             if (tell.isKeeper || hasMark) {
                 buffer.put((byte) (tell.isKeeper ? 1 : 0));
             }
-            return (hasMark ? tell.confirmed.encode(buffer) : buffer).array();
+            if (hasMark) {
+                tell.confirmed.encode(buffer);
+            }
+            return (tell.knowsAsNew ? buffer.put((byte) 1) : buffer).array();
         }
         if (this instanceof Stored stored) {
             return begin(7, stored.round, Long.BYTES).putLong(stored.index).array();
@@ -265,7 +281,8 @@ public sealed interface ReplicaMessage {
                             bases(buffer),
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() && buffer.get() != 0,
-                            buffer.hasRemaining() ? Mark.decode(buffer) : Mark.NONE);
+                            buffer.hasRemaining() ? Mark.decode(buffer) : Mark.NONE,
+                            buffer.hasRemaining() && buffer.get() != 0);
                 case 4, 11 ->
                     new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();

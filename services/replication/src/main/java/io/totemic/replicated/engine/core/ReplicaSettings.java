@@ -18,6 +18,7 @@ import java.util.Objects;
  * @param isAlone whether the cluster has only one node, which needs no quorum provider
  * @param hasLeasedReads whether the replica reports in a round only when the leases of earlier rings have ended
  * @param isKeeper whether the replica goes by the settings of the other members
+ * @param hasGuests whether the sessions of clients can be guests of the state
  */
 public record ReplicaSettings(
         int replicas,
@@ -27,7 +28,8 @@ public record ReplicaSettings(
         NewLife newLife,
         boolean isAlone,
         boolean hasLeasedReads,
-        boolean isKeeper) {
+        boolean isKeeper,
+        boolean hasGuests) {
 
     public ReplicaSettings {
         require(replicas >= 0, "replicas", replicas, 0);

@@ -17,6 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The rounds in which replicas agree on a state; see {@link Replica}. {@link RoundInput} has the table of the phases,
@@ -50,6 +51,7 @@ public final class Rounds {
     private Position decidedAt;
     private NodeSet nodesInForce = NodeSet.EMPTY;
 
+    private Predicate<AgreedRoster> isKnownAsNew = roster -> false;
     private RingId ringWithGap;
 
     private int mostNodes;
@@ -87,6 +89,10 @@ public final class Rounds {
 
     Version version() {
         return history.version();
+    }
+
+    void knowAsNewIf(final Predicate<AgreedRoster> condition) {
+        isKnownAsNew = condition;
     }
 
     Following following() {
@@ -423,7 +429,10 @@ public final class Rounds {
                 ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
                 settings.hasLeasedReads() || settings.isKeeper(),
                 settings.isKeeper(),
-                ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE));
+                ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE,
+                !version().isKnown()
+                        && ring.has(Capability.LASTING_SESSIONS)
+                        && isKnownAsNew.test(agreement.roster())));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
@@ -607,7 +616,7 @@ public final class Rounds {
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
-        history.applyRound(agreement, decidedAt, out);
+        history.applyRound(agreement, decidedAt, settings.hasGuests(), out);
         out.add(new StateEffect.Relabel(custody.set()));
         durability.onInForce(version(), agreement.durableReplicas(), custody.set());
         if (!durability.isDurable() && settings.policy().storesLife()) {

@@ -89,7 +89,8 @@ final class AgreementPlayer {
                 List.of(),
                 false,
                 false,
-                Mark.NONE);
+                Mark.NONE,
+                false);
     }
 
     private static Version versionOf(final Matcher state) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 final class CatchUpTest {
 
     private final HandMadeGroup group =
-            new HandMadeGroup(new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false, false));
+            new HandMadeGroup(new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false, false, false));
 
     @BeforeEach
     void begin() {

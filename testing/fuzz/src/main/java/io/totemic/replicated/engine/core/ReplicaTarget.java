@@ -89,7 +89,8 @@ public final class ReplicaTarget implements FuzzTarget {
                                 List.of(version),
                                 true,
                                 true,
-                                new Mark(8, 2))),
+                                new Mark(8, 2),
+                                false)),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
                         new ReplicaMessage.Overdue(List.of(SOURCE), true),

@@ -1,0 +1,245 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
+import io.totemic.client.wire.Transport;
+import io.totemic.client.wire.Transport.Response;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * The heartbeats of a session that outlives its node. Moving costs nothing, so the client looks for another node at the
+ * first sign of trouble. No lock depends on these decisions, only on its lease. Source:
+ * {@code docs/decisions/0132-sessions-belong-to-the-cluster.md}.
+ *
+ * <pre>
+ * state      event                                          next state  effect
+ * placed     heartbeat overdue or failed, node not serving  searching   ask the other nodes
+ * placed     a state has lost the session                   resuming    resume on the same node
+ * placed     the scout has found a better node              resuming    resume there
+ * searching  heartbeat answered                             placed
+ * searching  a node would take the session                  resuming    resume there
+ * resuming   resumed                                        placed
+ * resuming   failed or overdue                              searching
+ * any        no serving node for the timeout                (over)      give the session up
+ * any        the session has ended for good                 (over)      give the session up
+ * </pre>
+ */
+final class LastingHeartbeats implements Heartbeats {
+
+    /** Holders renew their leases twice as often, which leaves them more time for a move. */
+    private static final Duration WAIT_OF_HOLDER = Duration.ofMillis(500);
+
+    private static final Duration OVERDUE_MIN = Duration.ofMillis(500);
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(4);
+
+    /** How long a node that still answers has for the calls that it had when the client moved. */
+    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
+
+    private final Loop loop;
+    private final Attachment attachment;
+    private final Session session;
+    private final Scout scout;
+
+    /** The heartbeat or the resumption that is under way; null for none. */
+    private Exchange exchange;
+
+    private Search search;
+    private Runnable cancelOverdue = () -> {};
+    private Runnable cancelExpiry = () -> {};
+    private long contactNs;
+    private long roundTripNs;
+    private long turn;
+    private boolean isSilent;
+
+    LastingHeartbeats(final Loop loop, final Attachment attachment, final Session session) {
+        this.loop = loop;
+        this.attachment = attachment;
+        this.session = session;
+        scout = new Scout(loop, session, (found, why) -> resume(found, why));
+        contactNs = loop.nowNs();
+    }
+
+    @Override
+    public void start() {
+        awaitExpiry();
+        scout.onPlaced();
+        beat(true);
+    }
+
+    @Override
+    public void stop() {
+        endTurn();
+        endSearch();
+        scout.stop();
+        cancelExpiry.run();
+    }
+
+    @Override
+    public void onHindered(final StateName state) {
+        if (search == null && attachment.isServing()) {
+            scout.onHindered(List.of(state));
+        }
+    }
+
+    private void awaitExpiry() {
+        cancelExpiry = loop.at(contactNs + session.timeout.toNanos(), () -> {
+            if (loop.nowNs() - contactNs < session.timeout.toNanos()) {
+                awaitExpiry();
+            } else {
+                attachment.giveUp("no node has served this client for " + session.timeout.toSeconds() + " s");
+            }
+        });
+    }
+
+    /** Nothing that was sent or planned so far counts any more. */
+    private void endTurn() {
+        turn++;
+        cancelOverdue.run();
+        if (exchange != null) {
+            exchange.giveUp("it is no longer awaited");
+        }
+    }
+
+    private void send(
+            final Transport.Line line,
+            final Call call,
+            final Duration wait,
+            final ObjLongConsumer<Response> onResponse) {
+        endTurn();
+        final long own = turn;
+        final long sentNs = loop.nowNs();
+        // A slow network must not look like a failed node.
+        final long overdueNs =
+                Math.min(Math.max(OVERDUE_MIN.toNanos(), 2 * roundTripNs), ANSWERED_WITHIN.toNanos() / 2);
+        cancelOverdue = loop.after(wait.plusNanos(overdueNs), () -> search("it does not answer", true));
+        exchange = new Exchange(loop, line, List.of(call), wait.plus(ANSWERED_WITHIN), response -> {
+            if (turn == own) {
+                cancelOverdue.run();
+                if (response instanceof Transport.Answered) {
+                    roundTripNs = Math.max(roundTripNs / 2, loop.nowNs() - sentNs - wait.toNanos());
+                }
+                onResponse.accept(response, sentNs);
+            }
+        });
+    }
+
+    private void beat(final boolean mayWait) {
+        final Duration wait = !mayWait ? Duration.ZERO : session.hasUsers() ? WAIT_OF_HOLDER : WAIT;
+        send(session.line, new Call.Heartbeat(session.id, wait.toMillis()), wait, (response, sentNs) -> {
+            final Answer answer = Attachment.answerOf(response);
+            if (answer instanceof Answer.Status status) {
+                onStatus(status, sentNs, wait);
+            } else if (answer instanceof Answer.SessionEnded ended) {
+                onEnded(ended);
+            } else {
+                onTrouble(Attachment.explain(response), true);
+            }
+        });
+    }
+
+    private void onStatus(final Answer.Status status, final long sentNs, final Duration wait) {
+        attachment.onQuiet(status);
+        if (status.leaving()) {
+            attachment.setServing(false);
+            search("the node is leaving", false);
+            return;
+        }
+        if (status.serving()) {
+            // The answer may have waited for the end of a pause.
+            contactNs = sentNs + Math.min(loop.nowNs() - sentNs, wait.toNanos());
+            endSearch();
+            attachment.setServing(true);
+            beat(true);
+            scout.onHindered(Objects.requireNonNullElse(status.unserved(), List.of()));
+        } else {
+            attachment.onClusterFault();
+            onTrouble("the node has no quorum", false);
+        }
+        attachment.onStatus(status, sentNs);
+        if (status.lost() != null && session.equals(attachment.session())) {
+            status.lost().forEach(attachment::onLost);
+            resume(new Search.Found(session.server, session.line), "");
+        }
+    }
+
+    private void onEnded(final Answer.SessionEnded ended) {
+        if (ended.explanation() == null) {
+            attachment.setServing(false);
+            search("the node no longer has the session", false);
+        } else {
+            attachment.giveUp(ended.explanation());
+        }
+    }
+
+    /** The node may still recover before another one is found. */
+    private void onTrouble(final String why, final boolean isUnanswered) {
+        attachment.setServing(false);
+        search(why, isUnanswered);
+        cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
+    }
+
+    private void search(final String why, final boolean isUnanswered) {
+        if (search == null) {
+            isSilent = isUnanswered;
+            scout.pause();
+            attachment.onObstacle(session.server, why);
+            search = Search.forAnyNode(loop, attachment, session, found -> resume(found, why));
+        }
+    }
+
+    private void endSearch() {
+        if (search != null) {
+            search.stop();
+            search = null;
+        }
+    }
+
+    /** {@code why} is empty if the session stays where it is. */
+    private void resume(final Search.Found to, final String why) {
+        final Duration patience = search != null && isSilent ? Duration.ZERO : LAST_ANSWERS;
+        endSearch();
+        scout.pause();
+        attachment.setServing(false);
+        final long epoch = session.nextEpoch(patience, "the client has moved to another node");
+        send(to.line(), attachment.resumption(epoch), Duration.ZERO, (response, sentNs) -> {
+            final Answer answer = Attachment.answerOf(response);
+            if (answer instanceof Answer.SessionOpened opened) {
+                onResumed(to, opened, why);
+                return;
+            }
+            to.line().abandon();
+            attachment.onObstacle(to.server(), Attachment.explain(response));
+            if (answer instanceof Answer.SessionEnded ended && ended.explanation() != null) {
+                attachment.giveUp(ended.explanation());
+            } else {
+                cancelOverdue = loop.after(Attachment.PAUSE, () -> search(Attachment.explain(response), true));
+            }
+        });
+    }
+
+    private void onResumed(final Search.Found at, final Answer.SessionOpened opened, final String why) {
+        if (!at.line().equals(session.line)) {
+            Loop.LOG.info(
+                    "Moved from node {} to node {} at {}: {}",
+                    session.node,
+                    opened.node(),
+                    loop.transport.servers().get(at.server()),
+                    why);
+            session.line.abandon();
+        }
+        endSearch();
+        session.onPlaced(at.server(), at.line(), opened);
+        contactNs = loop.nowNs();
+        scout.onPlaced();
+        beat(true);
+        attachment.onPlaced();
+    }
+}

@@ -1,0 +1,199 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.StateName;
+import io.totemic.client.wire.Transport;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Looks for a better node while a lasting session has one that answers. A node is better if it serves a state that the
+ * present one does not, or if it is the client's home: so clients spread out again after their nodes were restarted.
+ * Part of the loop.
+ */
+final class Scout {
+
+    /** A change of the ring holds up the states of all nodes, and is usually over by then. */
+    private static final Duration HINDERED_FOR = Duration.ofMillis(500);
+
+    private static final Duration LOOKS_APART_MAX = Duration.ofSeconds(4);
+    private static final Duration HOME_AFTER = Duration.ofSeconds(5);
+    private static final Duration HOME_AFTER_MAX = Duration.ofMinutes(1);
+
+    /** How often an address is asked that may stand for several nodes. */
+    private static final int TRIES = 3;
+
+    private final Loop loop;
+    private final Session session;
+    private final BiConsumer<Search.Found, String> onFound;
+
+    /** With several servers, home is the first of them. With one, it is the node that has opened the session. */
+    private final long homeNode;
+
+    private final Set<StateName> hindered = new LinkedHashSet<>();
+    private Runnable cancelLook = () -> {};
+    private Runnable cancelHome = () -> {};
+    private Duration lookAfter = HINDERED_FOR;
+    private Duration homeAfter = HOME_AFTER;
+    private long lookedAtNs;
+    private long turn;
+    private boolean isLooking;
+
+    Scout(final Loop loop, final Session session, final BiConsumer<Search.Found, String> onFound) {
+        this.loop = loop;
+        this.session = session;
+        this.onFound = onFound;
+        homeNode = session.node;
+        lookedAtNs = loop.nowNs();
+    }
+
+    /** The session has a node again, which may be the one that it had. */
+    void onPlaced() {
+        pause();
+        goHomeLater();
+    }
+
+    /** The client is busy with a move of its own. */
+    void pause() {
+        turn++;
+        isLooking = false;
+        hindered.clear();
+        cancelLook.run();
+    }
+
+    void stop() {
+        pause();
+        cancelHome.run();
+    }
+
+    void onHindered(final List<StateName> states) {
+        if (states.isEmpty()) {
+            return;
+        }
+        hindered.addAll(states);
+        if (!isLooking) {
+            isLooking = true;
+            final boolean isLasting = loop.nowNs() - lookedAtNs < 2 * LOOKS_APART_MAX.toNanos();
+            lookAfter =
+                    isLasting ? Collections.min(List.of(lookAfter.plus(HINDERED_FOR), LOOKS_APART_MAX)) : HINDERED_FOR;
+            cancelLook = loop.after(lookAfter, this::look);
+        }
+    }
+
+    private void look() {
+        lookedAtNs = loop.nowNs();
+        final List<StateName> states = Stream.concat(hindered.stream(), session.states().stream())
+                .distinct()
+                .limit(Limits.STATES_IN_SESSION_MAX)
+                .toList();
+        hindered.clear();
+        ask(session.line, states, here -> {
+            final Set<StateName> lacking = here.map(Scout::lackingOn).orElse(Set.of());
+            if (lacking.isEmpty()) {
+                isLooking = false;
+            } else {
+                final int servers = loop.transport.servers().size();
+                final List<Integer> others = IntStream.range(1, servers == 1 ? TRIES + 1 : servers)
+                        .mapToObj(step -> (session.server + step) % servers)
+                        .toList();
+                final Predicate<Answer.Checked> isBetter = there -> lacking.containsAll(lackingOn(there))
+                        && !lackingOn(there).containsAll(lacking);
+                tryEach(
+                        others,
+                        states,
+                        isBetter,
+                        "it does not serve " + lacking.iterator().next(),
+                        () -> isLooking = false);
+            }
+        });
+    }
+
+    private static Set<StateName> lackingOn(final Answer.Checked node) {
+        final Set<StateName> all = new LinkedHashSet<>(node.unserved());
+        all.addAll(node.absent());
+        return all;
+    }
+
+    private void goHomeLater() {
+        cancelHome.run();
+        if (isHome(session.server, session.node)) {
+            // A home that soon fails the client again is tried ever more seldom.
+            cancelHome = loop.after(HOME_AFTER_MAX, () -> homeAfter = HOME_AFTER);
+            return;
+        }
+        cancelHome = loop.after(homeAfter.plus(loop.transport.jitter(homeAfter)), () -> {
+            homeAfter = Collections.min(List.of(homeAfter.plus(homeAfter.dividedBy(4)), HOME_AFTER_MAX));
+            goHomeLater();
+            final List<Integer> servers =
+                    Collections.nCopies(loop.transport.servers().size() == 1 ? TRIES : 1, 0);
+            tryEach(
+                    servers,
+                    session.states(),
+                    there -> isHome(0, there.node()) && lackingOn(there).isEmpty(),
+                    "its first node is back",
+                    () -> {});
+        });
+    }
+
+    private boolean isHome(final int server, final long node) {
+        return loop.transport.servers().size() == 1 ? node == homeNode : server == 0;
+    }
+
+    private void tryEach(
+            final List<Integer> servers,
+            final List<StateName> states,
+            final Predicate<Answer.Checked> isBetter,
+            final String why,
+            final Runnable onNone) {
+        if (servers.isEmpty()) {
+            onNone.run();
+            return;
+        }
+        final Transport.Line line = loop.transport.lineTo(servers.get(0));
+        ask(line, states, there -> {
+            if (there.filter(node -> node.node() != session.node && isBetter.test(node))
+                    .isPresent()) {
+                line.pinTo(there.get().node());
+                onFound.accept(new Search.Found(servers.get(0), line), why);
+            } else {
+                line.abandon();
+                tryEach(servers.subList(1, servers.size()), states, isBetter, why, onNone);
+            }
+        });
+    }
+
+    /** The answer is empty if the node would not take the session. */
+    private void ask(
+            final Transport.Line line,
+            final List<StateName> states,
+            final Consumer<Optional<Answer.Checked>> onAnswer) {
+        final long own = turn;
+        final boolean isOwnLine = line.equals(session.line);
+        final var unused =
+                new Exchange(loop, line, List.of(new Call.CheckStates(states)), Attachment.GRACE, response -> {
+                    if (turn == own) {
+                        onAnswer.accept(
+                                Attachment.answerOf(response) instanceof Answer.Checked checked
+                                        ? Optional.of(checked)
+                                        : Optional.empty());
+                    } else if (!isOwnLine) {
+                        line.abandon();
+                    }
+                });
+    }
+}

@@ -1,0 +1,130 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Transport;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Asks the servers in turn until one would take a session. It does not wait for a silent server before it asks the
+ * next. Asking changes nothing, so the client's node may still recover meanwhile. Part of the loop.
+ */
+final class Search {
+
+    private static final Duration NEXT_AFTER = Duration.ofMillis(250);
+
+    /** By then each lease is over, and a keeper that is only slow must not be flooded with handshakes. */
+    private static final Duration URGENT_FOR = Duration.ofSeconds(5);
+
+    private static final Duration NEXT_AFTER_URGENCY = Duration.ofSeconds(1);
+
+    /** For a server that has no other question open. Further ones only replace a connection that may be stuck. */
+    static final Duration ANSWERED_WITHIN = Duration.ofSeconds(4);
+
+    private static final Duration ANSWERED_AGAIN_WITHIN = Duration.ofSeconds(1);
+    private static final int OPEN_MAX = 6;
+
+    /** After so long a node will do on which a state does not serve, and after twice as long one that lacks a state. */
+    private static final Duration CHOOSY_FOR = Duration.ofSeconds(1);
+
+    /** A line that is pinned to a node which would take the session. */
+    record Found(int server, Transport.Line line) {}
+
+    private record Probe(int server, Transport.Line line) {}
+
+    private final Loop loop;
+    private final Attachment attachment;
+    private final List<Call> question;
+    private final Consumer<Found> onFound;
+    private final long beganNs;
+    private final Map<Probe, Exchange> open = new LinkedHashMap<>();
+    private Runnable cancelTimer = () -> {};
+    private int server;
+    private int asked;
+    private boolean isStopped;
+
+    private Search(final Loop loop, final Attachment attachment, final Session session, final Consumer<Found> onFound) {
+        this.loop = loop;
+        this.attachment = attachment;
+        this.onFound = onFound;
+        question = List.of(new Call.CheckStates(session.states()));
+        server = session.server;
+        beganNs = loop.nowNs();
+    }
+
+    static Search forAnyNode(
+            final Loop loop, final Attachment attachment, final Session session, final Consumer<Found> onFound) {
+        final Search search = new Search(loop, attachment, session, onFound);
+        search.askNext();
+        return search;
+    }
+
+    private boolean hasLasted(final Duration time) {
+        return loop.nowNs() - beganNs >= time.toNanos();
+    }
+
+    private void askNext() {
+        cancelTimer.run();
+        final Duration pause =
+                hasLasted(URGENT_FOR) ? NEXT_AFTER_URGENCY.plus(loop.transport.jitter(NEXT_AFTER_URGENCY)) : NEXT_AFTER;
+        cancelTimer = loop.after(pause, this::askNext);
+        if (open.size() < OPEN_MAX) {
+            server = (server + 1) % loop.transport.servers().size();
+            asked++;
+            final Probe probe = new Probe(server, loop.transport.lineTo(server));
+            final boolean isFirst = open.keySet().stream().noneMatch(other -> other.server == server);
+            open.put(
+                    probe,
+                    new Exchange(
+                            loop,
+                            probe.line,
+                            question,
+                            isFirst ? ANSWERED_WITHIN : ANSWERED_AGAIN_WITHIN,
+                            response -> onResponse(probe, response)));
+        }
+    }
+
+    private void onResponse(final Probe probe, final Transport.Response response) {
+        open.remove(probe);
+        final Answer answer = Attachment.answerOf(response);
+        if (!isStopped && answer instanceof Answer.Checked checked && isGoodEnough(checked)) {
+            probe.line.pinTo(checked.node());
+            onFound.accept(new Found(probe.server, probe.line));
+            return;
+        }
+        probe.line.abandon();
+        if (isStopped) {
+            return;
+        }
+        if (answer != null) {
+            attachment.onClusterFault();
+        }
+        attachment.onRefusal(probe.server, response);
+        // One address may stand for three nodes.
+        if (!hasLasted(URGENT_FOR)
+                && asked % Math.max(3, loop.transport.servers().size()) != 0) {
+            askNext();
+        }
+    }
+
+    private boolean isGoodEnough(final Answer.Checked node) {
+        if (!node.absent().isEmpty()) {
+            return hasLasted(CHOOSY_FOR.multipliedBy(2));
+        }
+        return node.unserved().isEmpty() || hasLasted(CHOOSY_FOR);
+    }
+
+    void stop() {
+        isStopped = true;
+        cancelTimer.run();
+        List.copyOf(open.values()).forEach(exchange -> exchange.giveUp("a node was found"));
+    }
+}

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.TotemicNode;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
+import io.totemic.lock.engine.TableCalls;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Keeping;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.spi.Visit;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The calls with which the client of a lasting session looks for a node, and comes to this one. Part of the actor.
+ * Source: {@code docs/decisions/0132-sessions-belong-to-the-cluster.md}.
+ */
+final class Resumptions {
+
+    static final String OLDER_BUILD = "a node with an older build has joined the ring";
+
+    private final TotemicNode node;
+    private final States states;
+    private final Map<StateKind, ClientRequests> types;
+
+    Resumptions(final TotemicNode node, final States states, final Map<StateKind, ClientRequests> types) {
+        this.node = node;
+        this.states = states;
+        this.types = types;
+    }
+
+    /** Why this keeper cannot know yet which states it lacks; empty if it can, or is no keeper. */
+    Optional<String> delay() {
+        return NodeServices.of(node).registry().reasonOf(Keeping.KEEPERS);
+    }
+
+    Answer check(final Call.CheckStates call) {
+        final Set<String> unserved = states.unservedGroups();
+        final Map<Boolean, List<StateName>> areOpen = call.states().stream()
+                .collect(Collectors.partitioningBy(state -> states.find(state).isPresent()));
+        return new Answer.Checked(
+                node.self().unsigned(),
+                areOpen.get(false),
+                areOpen.get(true).stream()
+                        .filter(state -> unserved.contains(state.group()))
+                        .toList());
+    }
+
+    /** The rights that the session has used on its earlier nodes, as far as it still has anything by them. */
+    static List<Call.Access> accessesOf(final Call.ResumeSession call) {
+        return Stream.concat(
+                        call.states().stream().map(StateName::toUse),
+                        call.locks().stream()
+                                .map(lock -> lock.toCall(call.session()).access()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Makes this node the host of the session in each of its states, with the locks and consumers that it lists. */
+    void resume(final Call.ResumeSession call, final ClientSession session, final Visits visits) {
+        final Map<StateName, List<Call.KeptLock>> locks = call.locks().stream()
+                .collect(Collectors.groupingBy(lock -> lock.toCall(session.id).table()));
+        for (final StateName name : new LinkedHashSet<>(call.states())) {
+            final OpenState state =
+                    states.find(name).filter(OpenState::hasGuests).orElse(null);
+            if (state == null) {
+                visits.onAbsent(name);
+            } else if (state instanceof TableCalls table) {
+                final Visit visit = visits.begin(name, state, false);
+                locks.getOrDefault(name, List.of()).forEach(lock -> session.keep(lock, table, visit));
+                table.onListed(visit);
+            } else {
+                types.get(name.kind()).onResumed(call, name, state, session.ofTypes, visits.begin(name, state, false));
+            }
+        }
+    }
+
+    /** The client has closed its session, which may have had its last host elsewhere. */
+    void close(final Visit.Identity identity, final Collection<StateName> names) {
+        for (final StateName name : names) {
+            states.find(name).filter(OpenState::hasGuests).ifPresent(state -> {
+                final Visit visit = new Visit(identity, false, () -> {});
+                visit.end(Visit.Ending.CLOSED);
+                visit.begin(state);
+            });
+        }
+    }
+}

@@ -1,0 +1,179 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.TotemicNode;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.Visit;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The sessions that one node has at the moment: opens, finds and ends them. Part of the actor. */
+final class Sessions {
+
+    private static final int SESSIONS_MAX = 1_024;
+    private static final int LOCKS_MAX = 16_384;
+
+    /** What sessions share with the rest of the actor. {@code onNews} receives the name of a session on any thread. */
+    record Parts(
+            TotemicNode node,
+            Map<StateKind, ClientRequests> types,
+            Watches watches,
+            RunningCalls running,
+            Resumptions resumptions,
+            Consumer<String> onNews) {}
+
+    private final Parts parts;
+    private final Supplier<UUID> secrets;
+    private final Map<String, ClientSession> byId = new LinkedHashMap<>();
+    private final Map<Long, ClientSession> lastingByKey = new HashMap<>();
+
+    Sessions(final Parts parts, final Supplier<UUID> secrets) {
+        this.parts = parts;
+        this.secrets = secrets;
+    }
+
+    /** Null if there is none. */
+    ClientSession find(final String id) {
+        return byId.get(id);
+    }
+
+    /** A copy. */
+    List<ClientSession> all() {
+        return List.copyOf(byId.values());
+    }
+
+    boolean isEmpty() {
+        return byId.isEmpty();
+    }
+
+    /** Why the clients of this node cannot request so many more locks; empty if they can. */
+    Optional<Answer> refusalOfLocks(final int more) {
+        return byId.values().stream().mapToInt(ClientSession::locks).sum() + more <= LOCKS_MAX
+                ? Optional.empty()
+                : Optional.of(Refusal.TOO_MANY_LOCKS.because(
+                        "the clients of one node can hold or request at most " + LOCKS_MAX + " locks"));
+    }
+
+    Optional<Answer> refusalOfSession() {
+        final int ending = parts.types.values().stream()
+                .mapToInt(ClientRequests::endingSessions)
+                .sum();
+        return byId.size() + ending < SESSIONS_MAX
+                ? Optional.empty()
+                : Optional.of(Refusal.TOO_MANY_SESSIONS.because(
+                        "the node has " + SESSIONS_MAX + " sessions: use one client in each process"));
+    }
+
+    /** {@code canLast} says whether all nodes of the ring know sessions that outlive their node. */
+    Answer open(final Call.OpenSession call, final Rights rights, final boolean canLast, final long nowNs) {
+        final int version = Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION));
+        final UUID secret = secrets.get();
+        if (call.timeoutMs() == null || !canLast) {
+            return opened(add(secret.toString(), secret, rights, Optional.empty(), nowNs), version);
+        }
+        final SessionId id = new SessionId(secret, Duration.ofMillis(call.timeoutMs()), 1);
+        return opened(
+                add(id.toString(), secret, rights, Optional.of(id.identity(rights, call.name())), nowNs), version);
+    }
+
+    Answer resume(final Call.ResumeSession call, final Rights rights, final boolean canLast, final long nowNs) {
+        final SessionId id = SessionId.parse(call.session())
+                .map(last -> last.inEpoch(call.epoch()))
+                .orElse(null);
+        if (id == null) {
+            return Refusal.NOT_RESUMABLE.because("only a session that was opened as resumable can be resumed");
+        }
+        if (!canLast) {
+            return new Answer.SessionEnded(Resumptions.OLDER_BUILD);
+        }
+        final List<Call.Access> accesses = Resumptions.accessesOf(call);
+        final Optional<Call.Access> withdrawn =
+                accesses.stream().filter(access -> !rights.allow(access)).findFirst();
+        if (withdrawn.isPresent()) {
+            return new Answer.SessionEnded(rights.refusalOf(withdrawn.get()));
+        }
+        final Visit.Identity identity = id.identity(rights, call.name());
+        final Optional<Visits> before =
+                Optional.ofNullable(lastingByKey.get(identity.key())).flatMap(known -> known.visits);
+        if (byId.containsKey(id.toString())
+                || before.filter(known -> known.identity.epoch() >= id.epoch()).isPresent()) {
+            return Refusal.OLD_EPOCH.because("the session has been resumed with this epoch, or a later one");
+        }
+        Optional.ofNullable(lastingByKey.get(identity.key())).ifPresent(known -> end(known, Visit.Ending.MOVED));
+        return refusalOfSession().or(() -> refusalOfLocks(call.locks().size())).orElseGet(() -> {
+            final ClientSession session = add(id.toString(), secrets.get(), rights, Optional.of(identity), nowNs);
+            accesses.forEach(access -> session.owner.onUsed(access, rights));
+            parts.resumptions.resume(call, session, session.visits.orElseThrow());
+            return opened(session, Call.VERSION);
+        });
+    }
+
+    /** {@code random} keeps any session of an earlier process or gateway from being mistaken for this one. */
+    private ClientSession add(
+            final String id,
+            final UUID random,
+            final Rights rights,
+            final Optional<Visit.Identity> lasting,
+            final long nowNs) {
+        final var ofTypes = new ClientRequests.Session(random.getMostSignificantBits(), () -> parts.onNews.accept(id));
+        final ClientSession session = new ClientSession(id, rights, ofTypes, lasting, parts.watches, nowNs);
+        byId.put(id, session);
+        lasting.ifPresent(identity -> lastingByKey.put(identity.key(), session));
+        return session;
+    }
+
+    private Answer opened(final ClientSession session, final int version) {
+        return new Answer.SessionOpened(
+                session.id,
+                parts.node.self().unsigned(),
+                session.timeout().toMillis(),
+                version,
+                session.visits.map(any -> true).orElse(null));
+    }
+
+    /** Closes a lasting session in any epoch, even if this node has never had it. */
+    void close(final SessionId id, final Call.CloseSession call, final Rights rights) {
+        final Visit.Identity identity = id.identity(rights, null);
+        final Set<StateName> others = new LinkedHashSet<>(Objects.requireNonNullElse(call.states(), List.of()));
+        final ClientSession here = lastingByKey.get(identity.key());
+        if (here != null) {
+            others.removeAll(here.visits.orElseThrow().states());
+            end(here, Visit.Ending.CLOSED);
+        }
+        parts.resumptions.close(identity, others);
+    }
+
+    void end(final ClientSession session, final Visit.Ending how) {
+        byId.remove(session.id);
+        session.visits.ifPresent(visits -> lastingByKey.remove(visits.identity.key()));
+        // Before its locks pass on.
+        session.visits.ifPresent(Visits::stopWrites);
+        parts.running.cancelAllOf(session.id);
+        for (final ClientRequests type : parts.types.values()) {
+            if (how == Visit.Ending.MOVED) {
+                type.onMoved(session.ofTypes);
+            } else {
+                type.onEnded(session.ofTypes, how == Visit.Ending.CLOSED);
+            }
+        }
+        session.end(how);
+    }
+}

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import io.totemic.async.LockScope;
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
+import io.totemic.map.NotDoneException;
+import io.totemic.replicated.StateKind;
+import io.totemic.spi.ClientRequests;
+import io.totemic.spi.GuestCall;
+import io.totemic.spi.OpenState;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Passes the calls of clients to the states that they name: for a lasting session, as its guest. Part of the actor. */
+record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running) {
+
+    static Answer notAttached(final StateName state) {
+        return Refusal.NOT_ATTACHED.because(
+                "attach the session to " + state.path() + " first, and wait for that answer");
+    }
+
+    void make(
+            final Question question,
+            final OpenState state,
+            final Optional<ClientSession> session,
+            final WriteChain.Link link,
+            final long arrivedNs) {
+        try {
+            running.add(question, begin((Call.ToState) question.call(), state, session, link), state, arrivedNs);
+        } catch (final NotDoneException unsendable) {
+            question.refuse(unsendable.reason(), unsendable.explanation());
+        }
+    }
+
+    private ClientRequests.Running begin(
+            final Call.ToState call,
+            final OpenState state,
+            final Optional<ClientSession> session,
+            final WriteChain.Link link) {
+        final Visits visits = session.flatMap(known -> known.visits).orElse(null);
+        final Call.Once once = call instanceof Call.Numbered write ? write.once() : null;
+        if (visits == null && (once != null || call instanceof Call.Attach)) {
+            return ClientRequests.Running.of(
+                    Refusal.NOT_RESUMABLE.because("this needs a session that was opened as resumable"));
+        }
+        if (call instanceof Call.Attach attach) {
+            return new ClientRequests.Running(visits.attach(attach, state), new CompletableFuture<>());
+        }
+        final ClientRequests type = types.get(call.state().kind());
+        final ClientRequests.Session sender =
+                session.map(known -> known.ofTypes).orElse(ClientRequests.Session.NONE);
+        if (visits == null || call.attachesTo().isEmpty()) {
+            return type.make(call, state, sender);
+        }
+        final LockScope scope = visits.scopeOf(once == null || once.underLock());
+        final long number = once == null ? 0 : once.number();
+        return visits.find(call.state())
+                .map(visit -> type.make(
+                        call, state, sender, new GuestCall(visit, number, link.after(), link.answeredBelow(), scope)))
+                .orElseGet(() -> ClientRequests.Running.of(notAttached(call.state())));
+    }
+}

@@ -1,0 +1,432 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.HeldLock;
+import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.StateName;
+import io.totemic.lock.Election;
+import io.totemic.lock.Leader;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.map.Entry;
+import io.totemic.map.Lifetime;
+import io.totemic.map.SharedMap;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.NodeId;
+import io.totemic.queue.Job;
+import io.totemic.queue.JobCounts;
+import io.totemic.queue.Redelivery;
+import io.totemic.queue.WorkQueue;
+import io.totemic.replicated.Place;
+import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedClient;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
+import io.totemic.spi.GuestRequest;
+import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenState;
+import io.totemic.topic.From;
+import io.totemic.topic.Topic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+
+/** The sessions of clients outlive their keepers. */
+@Tag("full")
+@Tag("virtual")
+final class LastingSessionTest {
+
+    private static final Duration SOON = Duration.ofSeconds(1);
+    private static final Duration A_WHILE = Duration.ofSeconds(20);
+    private static final Duration STEP = Duration.ofMillis(20);
+
+    private SimulatedCluster cluster;
+
+    private void start(final SimulatedCluster given) {
+        cluster = given.keepOn(1, 2, 3).start().awaitOneRing().runFor(SOON);
+    }
+
+    private <T> T await(final CompletionStage<T> stage) {
+        return cluster.await(stage, A_WHILE);
+    }
+
+    private static CompletableFuture<HeldLock> request(final SimulatedClient client) {
+        return client.totemic()
+                .acquire("a", Mode.EXCLUSIVE, null)
+                .thenApply(Optional::orElseThrow)
+                .toCompletableFuture();
+    }
+
+    private static SharedMap<String, String> mapOf(final SimulatedClient client) {
+        return client.totemic().map("it", String.class, String.class);
+    }
+
+    private Election lead(final SimulatedClient client) {
+        final Election election = client.totemic().election("chief");
+        cluster.runUntil(election::isLeader, A_WHILE);
+        return election;
+    }
+
+    private void inTurn(final IntConsumer fault) {
+        for (int node = 1; node <= 3; node++) {
+            fault.accept(node);
+            cluster.runFor(Duration.ofSeconds(8)).heal().start().awaitOneRing().runFor(Duration.ofSeconds(5));
+        }
+    }
+
+    private void restartKillAndCutEachKeeper() {
+        inTurn(cluster::leave);
+        inTurn(cluster::kill);
+        inTurn(node -> cluster.partition(cluster.all().minus(NodeId.of(node))));
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldNeverSuspendALeaderOrAHolderWhileKeepersFailInTurn(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final Election election = lead(client);
+        final Optional<Place> term = election.token();
+        final HeldLock held = await(request(client));
+        final Place entry = await(mapOf(client).put("here", "", Lifetime.EPHEMERAL));
+        final Set<Optional<Place>> terms = new HashSet<>();
+        cluster.every(STEP, () -> terms.add(election.token()));
+
+        restartKillAndCutEachKeeper();
+
+        assertThat(terms).containsExactly(term);
+        assertThat(held.whenSuspended()).isNotDone();
+        assertThat(await(mapOf(client).get("here")).map(Entry::version)).contains(entry);
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldKeepThePlacesInLine(final SimulatedCluster given) {
+        start(given);
+        final HeldLock held = await(request(cluster.client(1, 2, 3)));
+        final List<CompletableFuture<HeldLock>> line = new ArrayList<>();
+        for (int first = 3; first >= 1; first--) {
+            line.add(request(cluster.client(first, first % 3 + 1, (first + 1) % 3 + 1)));
+            cluster.runFor(SOON);
+        }
+
+        restartKillAndCutEachKeeper();
+        held.close();
+
+        line.forEach(next -> await(next).close());
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldMakeEachWriteOnceAndInOrder(final SimulatedCluster given) {
+        start(given);
+        final Topic<Integer> topic = cluster.client(1, 2, 3).totemic().topic("numbers", Integer.class);
+        final List<Integer> told = new ArrayList<>();
+        final List<CompletionStage<Place>> writes = new ArrayList<>();
+        final AtomicBoolean isWriting = new AtomicBoolean(true);
+        topic.subscribe(From.oldest(), "", (place, key, value) -> told.add(value));
+        cluster.every(Duration.ofMillis(70), () -> {
+            if (isWriting.get()) {
+                writes.add(topic.publish("", writes.size()));
+            }
+        });
+
+        restartKillAndCutEachKeeper();
+        isWriting.set(false);
+
+        assertThat(writes.stream().map(this::await)).isSorted();
+        cluster.runFor(SOON);
+        assertThat(told).isEqualTo(IntStream.range(0, writes.size()).boxed().toList());
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldBeginALongJobOnlyOnce(final SimulatedCluster given) {
+        start(given);
+        final CompletableFuture<Void> work = new CompletableFuture<>();
+        final List<Job<String>> begun = new ArrayList<>();
+        final List<WorkQueue<String>> queues = Stream.generate(
+                        () -> cluster.client(1, 2, 3).totemic().queue("jobs", String.class))
+                .limit(2)
+                .toList();
+        queues.forEach(queue -> queue.consumeAsync(2, Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)), job -> {
+            begun.add(job);
+            return work;
+        }));
+        await(queues.get(0).put("nightly"));
+
+        restartKillAndCutEachKeeper();
+        work.complete(null);
+        cluster.runFor(SOON);
+
+        assertThat(begun).hasSize(1);
+        assertThat(await(queues.get(0).counts())).isEqualTo(new JobCounts(0, 0, 0, 0));
+    }
+
+    @SimulatedTest(
+            seeds = 4,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldOutlastAStallOfThreeSeconds(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final HeldLock held = await(request(client));
+
+        for (int stall = 0; stall < 5; stall++) {
+            cluster.runFor(Duration.ofMillis(3_000 + cluster.random().nextInt(500)));
+            client.pause(Duration.ofSeconds(3));
+            cluster.runFor(Duration.ofSeconds(6));
+            client.cutOff();
+            cluster.runFor(Duration.ofSeconds(3));
+            client.heal();
+        }
+        cluster.runFor(A_WHILE);
+
+        assertThat(held.whenSuspended()).isNotDone();
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldPassTheLockOfADeadClientOnAfterTheTimeoutThatItChose(final SimulatedCluster given) {
+        start(given);
+        for (final Duration timeout : List.of(Duration.ofSeconds(3), Duration.ofSeconds(40))) {
+            final SimulatedClient client = cluster.client(timeout, 1, 2, 3);
+            await(request(client));
+            final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+
+            client.kill();
+
+            cluster.runFor(timeout.minus(SOON));
+            assertThat(successor).isNotDone();
+            cluster.await(successor, Duration.ofSeconds(2)).close();
+        }
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldEndASessionWhoseClientAndKeeperHaveDiedTogether(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final SimulatedClient other = cluster.client(2);
+        await(request(client));
+        await(mapOf(client).put("here", "", Lifetime.EPHEMERAL));
+        final CompletableFuture<HeldLock> successor = request(other);
+
+        client.kill();
+        cluster.kill(1).runFor(Duration.ofSeconds(9));
+
+        assertThat(successor).isNotDone();
+        cluster.await(successor, Duration.ofSeconds(4));
+        cluster.runFor(SOON);
+        assertThat(await(mapOf(other).get("here"))).isEmpty();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldHaveALeaderMostOfTheTimeBesideASlowClient(final SimulatedCluster given) {
+        start(given);
+        for (final int delayMs : List.of(500, 1_200, 2_500, 4_000)) {
+            final SimulatedClient slow = cluster.client(3, 1, 2);
+            final Election first = lead(slow);
+            final Election healthy = cluster.client(1, 2, 3).totemic().election("chief");
+            cluster.runFor(SOON);
+            slow.delay(Duration.ofMillis(delayMs));
+            Duration leaderless = Duration.ZERO;
+
+            for (int step = 0; step < 3_000; step++) {
+                cluster.runFor(STEP);
+                leaderless = first.isLeader() || healthy.isLeader() ? leaderless : leaderless.plus(STEP);
+            }
+
+            assertThat(leaderless).as("with delays of up to %d ms", delayMs).isLessThan(Duration.ofSeconds(15));
+            slow.heal();
+            first.close();
+            healthy.close();
+        }
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldDeposeAClientThatPausesAgainAndAgain(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient pausing = cluster.client(1, 2, 3);
+        lead(pausing);
+        final Election healthy = cluster.client(2).totemic().election("chief");
+
+        cluster.every(Duration.ofMillis(7_100), () -> pausing.pause(Duration.ofSeconds(7)));
+
+        cluster.runUntil(healthy::isLeader, Duration.ofSeconds(30));
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldLeaveAKeeperWhoseDiskIsFull(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(3, 1, 2);
+        cluster.runFor(SOON).host(3).fillDisk();
+
+        await(mapOf(client).put("a", "b"));
+
+        assertThat(client.node()).isNotEqualTo(Optional.of(NodeId.of(3)));
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldLeaveAKeeperWhoseReplicasAreBlocked(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(3, 1, 2);
+        await(mapOf(client).put("a", "b"));
+        await(request(client)).close();
+
+        cluster.blockReplicas(3);
+
+        await(mapOf(client).put("a", "c"));
+        await(request(client));
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldSpreadOutAgainAfterARollingRestart(final SimulatedCluster given) {
+        start(given);
+        final List<SimulatedClient> clients =
+                List.of(cluster.client(1, 2, 3), cluster.client(2, 3, 1), cluster.client(3, 1, 2));
+
+        inTurn(cluster::leave);
+        cluster.runFor(Duration.ofMinutes(1));
+
+        assertThat(clients)
+                .extracting(client -> client.node().orElseThrow().value())
+                .containsExactly(1, 2, 3);
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldTellWhoLeadsAndWhatItHasPublished(final SimulatedCluster given) {
+        start(given);
+        final TotemicClient observer = cluster.client(2, 3).totemic();
+        final SimulatedClient candidate = cluster.client(1, 3);
+        assertThat(await(observer.leaderOfAsync("chief"))).isEmpty();
+        final Election election = lead(candidate);
+
+        election.publish("10.0.0.7:8080");
+        cluster.runFor(SOON).kill(1).runFor(A_WHILE);
+
+        assertThat(await(observer.leaderOfAsync("chief")))
+                .contains(new Leader(
+                        candidate.totemic().name(), election.token().orElseThrow(), Optional.of("10.0.0.7:8080")));
+        election.close();
+        cluster.runFor(SOON);
+        assertThat(await(observer.leaderOfAsync("chief"))).isEmpty();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldOutwaitTheLeaseOfASessionThatAnOperatorEnds(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final HeldLock held = await(request(client));
+        final NodeServices elsewhere = NodeServices.of(cluster.totemic(2));
+        final long key = elsewhere
+                .registry()
+                .guests()
+                .get(StateName.LOCKS.group())
+                .get(0)
+                .key();
+        final CompletableFuture<HeldLock> successor = request(cluster.client(3));
+        final CompletableFuture<Boolean> wasStillHeld = successor.thenApply(any -> held.isHeld());
+        final var revoke = new GuestRequest.Revoke(key, new CompletableFuture<>());
+        client.cutOff();
+
+        elsewhere
+                .openStates()
+                .find(StateName.LOCKS.group(), OpenState.class)
+                .orElseThrow()
+                .host(revoke);
+
+        assertThat(await(revoke.isConfirmed())).isTrue();
+        cluster.runFor(SOON);
+        client.heal();
+        await(held.whenLost());
+        assertThat(held.trouble().orElseThrow()).contains("operator");
+        assertThat(await(wasStillHeld)).isFalse();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldOutwaitALongLeaseWhenAnOlderBuildJoins(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1);
+        final HeldLock held = await(request(client));
+        final CompletableFuture<Boolean> wasStillHeld =
+                request(cluster.client(2)).thenApply(any -> held.isHeld());
+        cluster.leave(3).runFor(Duration.ofSeconds(5));
+        cluster.act(new Action.Build(
+                NodeId.of(3), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()))));
+        client.cutOff();
+
+        cluster.start(3);
+
+        assertThat(await(wasStillHeld)).isFalse();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldBeginAMapAQueueAndATopicWhileAKeeperIsDown(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1);
+        cluster.runFor(Duration.ofSeconds(3)).kill(3).runFor(Duration.ofSeconds(3));
+
+        await(mapOf(client).put("a", "b"));
+        await(client.totemic().queue("jobs", String.class).put("a"));
+        await(client.totemic().topic("events", String.class).publish("", "a"));
+
+        cluster.start(3).awaitOneRing().runFor(Duration.ofSeconds(5)).kill(1);
+        assertThat(await(mapOf(cluster.client(3)).get("a"))).isPresent();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldNotBeginAMapAnewWithAKeeperThatHasLostItsDisk(final SimulatedCluster given) {
+        start(given);
+        cluster.runFor(Duration.ofSeconds(3)).kill(3).runFor(Duration.ofSeconds(3));
+        await(mapOf(cluster.client(1)).put("a", "b"));
+
+        cluster.kill(1, 2).loseDisk(2).start(2, 3);
+        final var read = mapOf(cluster.client(3)).get("a").toCompletableFuture();
+
+        cluster.runFor(A_WHILE);
+        assertThat(read).isNotDone();
+        cluster.start(1);
+        assertThat(await(read)).isPresent();
+    }
+}
