@@ -22,14 +22,14 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Notes which durable states the cluster has, once for each roster, as soon as all its nodes are on one ring. A
+ * Notes which durable states the cluster has, whenever this node lacks such a note and all nodes are on one ring. A
  * majority that has such a note can later tell that a state is new, and need not wait for the other nodes.
  *
  * <p>Source: {@code docs/decisions/0133-a-majority-begins-a-state.md}.
  */
 final class CensusActor extends AbstractBehavior<CensusActor.Command> {
 
-    /** Nodes join the group of files some time after they have joined the ring. */
+    /** Nodes join the group of files some time after the ring, and destroying a state voids the census. */
     private static final Duration ASKED_AGAIN_AFTER = Duration.ofSeconds(1);
 
     sealed interface Command {}
@@ -87,6 +87,11 @@ final class CensusActor extends AbstractBehavior<CensusActor.Command> {
                         && roster.isSettled()
                         && roster.nodes().size() > 2
                         && roster.nodes().isSubsetOf(status.members()));
+        if (complete.isEmpty()) {
+            timers.cancelAll();
+        } else if (!timers.isTimerActive(new Due())) {
+            timers.startTimerWithFixedDelay(new Due(), ASKED_AGAIN_AFTER);
+        }
         return askIfDue();
     }
 
@@ -114,8 +119,7 @@ final class CensusActor extends AbstractBehavior<CensusActor.Command> {
         isAsking = false;
         told.files.ifPresent(files -> services.resources()
                 .lives()
-                .store(new LifeStore.Census(told.roster.cluster(), told.roster.number(), files)));
-        timers.startSingleTimer(new Due(), ASKED_AGAIN_AFTER);
+                .store(Optional.of(new LifeStore.Census(told.roster.cluster(), told.roster.number(), files))));
         return this;
     }
 }

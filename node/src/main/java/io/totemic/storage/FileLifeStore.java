@@ -71,8 +71,8 @@ final class FileLifeStore implements LifeStore {
     }
 
     @Override
-    public void store(final Census taken) {
-        census = Optional.of(taken);
+    public void store(final Optional<Census> taken) {
+        census = taken;
         if (await(() -> {})) {
             blocking.execute(this::writeWaiting);
         }

@@ -63,13 +63,6 @@ public interface LifeStore {
         public boolean lacks(final String group) {
             return !files.contains(RecordFiles.nameOf(group));
         }
-
-        /** After the state of this group was destroyed on all nodes. */
-        public Census without(final String group) {
-            final SortedSet<String> left = new TreeSet<>(files);
-            left.remove(RecordFiles.nameOf(group));
-            return new Census(cluster, roster, left);
-        }
     }
 
     /** For a node that stores nothing. */
@@ -104,6 +97,6 @@ public interface LifeStore {
         return Optional.empty();
     }
 
-    /** Stores a census, without waiting for the disk. One that gets lost only makes new states wait for all nodes. */
-    default void store(final Census census) {}
+    /** Replaces the census. It reaches the disk no later than the next life, and nobody waits for that. */
+    default void store(final Optional<Census> census) {}
 }

@@ -7,6 +7,8 @@ package io.totemic.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.StateFiles;
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,27 @@ final class FileLifeStoreTest {
         assertThat(stored).containsExactly("orders", "other");
         assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
         assertThat(store().load("a name = 100 %")).isEqualTo(new LifeStore.Life(-1, 4));
+    }
+
+    @Test
+    void shouldKeepACensusOnlyForItsOwnRoster() {
+        final var votes = new TreeMap<>(Map.of(NodeId.of(1), 1, SELF, 1, NodeId.of(3), 1));
+        final ClusterId cluster = new ClusterId(7);
+        final var taken = new LifeStore.Census(cluster, 4, new TreeSet<>(List.of(RecordFiles.nameOf("a / 100 %"))));
+
+        store().store(Optional.of(taken));
+        waiting.forEach(Runnable::run);
+
+        final LifeStore.Census census = store().census().orElseThrow();
+        assertThat(census.lacks("a / 100 %")).isFalse();
+        assertThat(census.lacks("other")).isTrue();
+        assertThat(census.isOf(new AgreedRoster(cluster, true, 4, votes, 3))).isTrue();
+        assertThat(List.of(
+                        new AgreedRoster(cluster, true, 5, votes, 3),
+                        new AgreedRoster(new ClusterId(8), true, 4, votes, 3),
+                        new AgreedRoster(cluster, false, 4, votes, 3),
+                        new AgreedRoster(cluster, true, 4, votes, 2)))
+                .noneMatch(census::isOf);
     }
 
     @Test

@@ -264,8 +264,8 @@ final class SimulatedDisk {
                 }
 
                 @Override
-                public void store(final Census taken) {
-                    census = Optional.of(taken);
+                public void store(final Optional<Census> taken) {
+                    census = taken;
                 }
 
                 @Override

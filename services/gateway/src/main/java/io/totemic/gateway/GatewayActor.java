@@ -75,7 +75,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final Watches watches;
     private final RunningCalls running = new RunningCalls();
     private final Map<StateKind, ClientRequests> types = new LinkedHashMap<>();
-    private final StateCalls stateCalls = new StateCalls(types, running);
+    private final StateCalls stateCalls;
     private final Resumptions resumptions;
     private final Sessions sessions;
     private final List<Arrival> opening = new ArrayList<>();
@@ -116,6 +116,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         states = new States(node, keeping, types);
         watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
 
+        stateCalls = new StateCalls(types, running, NodeServices.of(node).registry());
         resumptions = new Resumptions(node, states, types);
         final Consumer<String> onNews = id -> self.tell(new GatewaySignal.SessionChanged(id));
         sessions = new Sessions(new Sessions.Parts(node, types, watches, running, resumptions, onNews), secrets);

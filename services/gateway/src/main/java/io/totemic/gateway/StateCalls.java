@@ -14,12 +14,13 @@ import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.GuestCall;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.ReplicaRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Passes the calls of clients to the states that they name: for a lasting session, as its guest. Part of the actor. */
-record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running) {
+record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, ReplicaRegistry replicas) {
 
     static Answer notAttached(final StateName state) {
         return Refusal.NOT_ATTACHED.because(
@@ -51,7 +52,7 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running) {
                     Refusal.NOT_RESUMABLE.because("this needs a session that was opened as resumable"));
         }
         if (call instanceof Call.Attach attach) {
-            return new ClientRequests.Running(visits.attach(attach, state), new CompletableFuture<>());
+            return attach(visits, attach, state);
         }
         final ClientRequests type = types.get(call.state().kind());
         final ClientRequests.Session sender =
@@ -65,5 +66,15 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running) {
                 .map(visit -> type.make(
                         call, state, sender, new GuestCall(visit, number, link.after(), link.answeredBelow(), scope)))
                 .orElseGet(() -> ClientRequests.Running.of(notAttached(call.state())));
+    }
+
+    /** The attachment goes on after the time of the call, whose answer then says what the state is waiting for. */
+    private ClientRequests.Running attach(final Visits visits, final Call.Attach call, final OpenState state) {
+        final CompletableFuture<Answer> interest = new CompletableFuture<>();
+        final CompletableFuture<Answer> timedOut =
+                interest.exceptionally(cancelled -> Refusal.STATE_NOT_SERVING.because(call.state() + " does not serve: "
+                        + replicas.reasonOf(call.state().group()).orElse("it has not answered in time")));
+        return new ClientRequests.Running(
+                timedOut.applyToEither(visits.attach(call, state), answer -> answer), interest);
     }
 }

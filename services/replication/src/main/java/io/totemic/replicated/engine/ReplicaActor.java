@@ -43,6 +43,7 @@ import io.totemic.replicated.engine.ReplicaSignal.TickDue;
 import io.totemic.replicated.engine.ReplicaSignal.WriteAgain;
 import io.totemic.replicated.engine.ReplicaSignal.WriteLifeAgain;
 import io.totemic.replicated.engine.core.LogTail;
+import io.totemic.replicated.engine.core.Novelty;
 import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.ReplicaSettings;
@@ -173,11 +174,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         stored.cluster(),
                         loaded == null ? null : loaded.recovered(),
                         tail));
-        core.knowAsNewIf(roster -> services.resources()
+        final Novelty ifLacking =
+                resources.turn() != null && resources.turn().isFirst() ? Novelty.NEW_AND_UNOPENED : Novelty.NEW;
+        core.useCensus(roster -> services.resources()
                 .lives()
                 .census()
                 .filter(census -> census.isOf(roster) && census.lacks(group.name()))
-                .isPresent());
+                .map(census -> ifLacking)
+                .orElse(Novelty.UNKNOWN));
         recovery = new ForcedRecovery(services, core);
         daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
         report = new ReplicaReport(group.name(), core, reasons, resources, daemons);

@@ -99,9 +99,8 @@ final class StartingReplica<S, C, R> {
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
             final LifeStore lives = services().resources().lives();
-            lives.census()
-                    .filter(census -> !census.lacks(group))
-                    .ifPresent(census -> lives.store(census.without(group)));
+            // Without its trace, this node would vouch that it has never had the state.
+            lives.store(Optional.empty());
             lives.store(group, LifeStore.Life.NONE, () -> {
                 if (lives.isFailing()) {
                     forgotten.completeExceptionally(new IOException("the file of lives cannot be written"));

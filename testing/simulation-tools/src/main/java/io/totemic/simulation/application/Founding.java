@@ -38,7 +38,11 @@ final class Founding implements Episode {
         stage.runFor(stage.limits().standstill(1, Duration.ZERO));
         stage.resultOf(mapOf(cast, name).put("", "written"));
         if (stage.isDrawn(3)) {
+            stage.findings().tell("they return while as many others fail");
+            stage.hosts().crash(stage.someOf(nodes.minus(absent), absent.size()));
             stage.hosts().start(absent);
+            stage.runFor(stage.limits().standstill(1, Duration.ZERO));
+            stage.resultOf(mapOf(cast, name).put("other", "written"));
         } else {
             final NodeId emptied = stage.anyOf(nodes.minus(absent));
             stage.findings().tell("the others fail, and node " + emptied + " loses its disk");

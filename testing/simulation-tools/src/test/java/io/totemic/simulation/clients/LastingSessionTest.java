@@ -5,6 +5,7 @@
 package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
@@ -14,6 +15,7 @@ import io.totemic.lock.Leader;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
+import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
@@ -217,7 +219,8 @@ final class LastingSessionTest {
 
             cluster.runFor(timeout.minus(SOON));
             assertThat(successor).isNotDone();
-            cluster.await(successor, Duration.ofSeconds(2)).close();
+            // The timeout begins when the node answers the last heartbeat, which it holds back for up to a second.
+            cluster.await(successor, Duration.ofMillis(2_200)).close();
         }
     }
 
@@ -422,11 +425,37 @@ final class LastingSessionTest {
         await(mapOf(cluster.client(1)).put("a", "b"));
 
         cluster.kill(1, 2).loseDisk(2).start(2, 3);
-        final var read = mapOf(cluster.client(3)).get("a").toCompletableFuture();
 
-        cluster.runFor(A_WHILE);
-        assertThat(read).isNotDone();
-        cluster.start(1);
-        assertThat(await(read)).isPresent();
+        assertThatThrownBy(() -> cluster.await(mapOf(cluster.client(3)).get("a"), Duration.ofMinutes(1)))
+                .hasRootCauseInstanceOf(NotDoneException.class);
+        cluster.start(1).awaitOneRing().runFor(Duration.ofSeconds(3));
+        assertThat(await(mapOf(cluster.client(3)).get("a"))).isPresent();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldServeANewMapWithAKeeperThatHasNeverSeenIt(final SimulatedCluster given) {
+        start(given);
+        cluster.runFor(Duration.ofSeconds(3)).kill(3).runFor(Duration.ofSeconds(3));
+        await(mapOf(cluster.client(1)).put("a", "b"));
+
+        cluster.kill(1, 2).start(2, 3);
+
+        assertThat(await(mapOf(cluster.client(3)).get("a"))).isPresent();
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldBeginAMapAgainThatWasDestroyedBeforeAKeeperFailed(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1);
+        await(mapOf(client).put("a", "b"));
+        await(mapOf(client).destroy());
+
+        cluster.runFor(Duration.ofSeconds(3)).kill(3);
+
+        assertThat(await(mapOf(cluster.client(2)).get("a"))).isEmpty();
     }
 }

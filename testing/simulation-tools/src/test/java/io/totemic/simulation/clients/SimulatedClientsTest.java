@@ -26,6 +26,7 @@ import io.totemic.map.Write;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.engine.MapType;
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
@@ -65,6 +66,12 @@ final class SimulatedClientsTest {
         ofNode = ReplicatedMap.open(cluster.totemic(1), "it", KeptCluster.DURABLE);
         locks = Locks.open(cluster.totemic(1), ProxyLock.DEFAULT_TABLE);
         cluster.runFor(A_WHILE);
+    }
+
+    /** Sessions then end with their node. */
+    private static SimulatedCluster withOlderBuild(final SimulatedCluster given) {
+        return given.act(new Action.Build(
+                NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()))));
     }
 
     private <T> T await(final CompletionStage<T> stage) {
@@ -120,8 +127,8 @@ final class SimulatedClientsTest {
     }
 
     @SimulatedTest(seeds = 2)
-    void shouldHandOverAtOnceWhenItsNodeLeaves(final SimulatedCluster given) {
-        start(given);
+    void shouldHandOverAtOnceWhenItsNodeLeavesBesideAnOlderBuild(final SimulatedCluster given) {
+        start(withOlderBuild(given));
         final SimulatedClient client = cluster.client(2, 3);
         final HeldLock held = lock(client);
         final var successor = successor();
@@ -228,7 +235,7 @@ final class SimulatedClientsTest {
 
     @SimulatedTest(seeds = 1)
     void shouldNotLetAQueuedWriteOvertakeAnUnknownOne(final SimulatedCluster given) {
-        start(given);
+        start(withOlderBuild(given));
         final SharedMap<String, String> map = mapOf(cluster.client(2, 3));
         await(map.put("a", "0"));
 

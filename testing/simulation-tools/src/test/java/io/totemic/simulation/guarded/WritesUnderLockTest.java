@@ -210,7 +210,7 @@ final class WritesUnderLockTest {
     private void expectLeaderOverwritesNothing(final Consumer<SimulatedClient> fault) {
         THREE.check(simulated -> {
             cluster = simulated.keepOn(1, 2, 3).start().awaitOneRing();
-            final SimulatedClient first = cluster.client(3, 2);
+            final SimulatedClient first = cluster.client(3);
             final TotemicClient second = cluster.client(1).totemic();
             final SharedMap<String, String> ofFirst = first.totemic().map("stock", String.class, String.class);
             final SharedMap<String, String> ofSecond = second.map("stock", String.class, String.class);
@@ -234,7 +234,7 @@ final class WritesUnderLockTest {
     }
 
     @Test
-    void shouldNotMakeTheWritesOfAClientWhoseKeeperWasCutOff() {
+    void shouldNotMakeTheWritesOfAClientWhoseOnlyKeeperWasCutOff() {
         expectLeaderOverwritesNothing(client -> {
             final NodeSet keeper = NodeSet.of(client.node().orElseThrow());
             cluster.partition(keeper, cluster.all().minus(keeper));

@@ -8,10 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.Limits;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.engine.ProxyLock;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
@@ -268,12 +268,12 @@ final class SickHolderTest {
             other.queue("mails", String.class).consume(1, delivered::add);
             final var next = other.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
 
-            cluster.runFor(SETTLED).blockReplicas(3).runUntil(() -> delivered.size() == 2, FOUND_WITHIN);
-            cluster.runUntil(() -> !first.isHeld(), FOUND_WITHIN.plus(ProxyLock.LEASE_MAX));
+            // The client knows no other keeper, and keeps all until its session has run out.
+            cluster.runFor(SETTLED).blockReplicas(3).runUntil(() -> !first.isHeld(), Limits.SESSION_TIMEOUT);
             assertThat(next).isNotDone();
+            cluster.runUntil(() -> delivered.size() == 2, FOUND_WITHIN.plus(Limits.SESSION_TIMEOUT));
 
-            final HeldLock second = cluster.await(next, passedOnWithin().plus(ProxyLock.LEASE_MAX))
-                    .orElseThrow();
+            final HeldLock second = cluster.await(next, passedOnWithin()).orElseThrow();
             assertThat(second.token()).isGreaterThan(first.token());
             expectNamed(3);
         });

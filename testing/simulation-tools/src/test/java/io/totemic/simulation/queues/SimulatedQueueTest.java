@@ -151,9 +151,9 @@ final class SimulatedQueueTest {
     }
 
     @SimulatedTest(seeds = 4)
-    void shouldCountTheLossOfAClientButNoPlannedEnd(final SimulatedCluster given) {
+    void shouldCountTheLossOfAClientOrOfItsOnlyNodeButNoClosing(final SimulatedCluster given) {
         start(given);
-        final SimulatedClient client = cluster.client(3, 1);
+        final SimulatedClient client = cluster.client(3);
         final var unused = occupy(client.totemic().queue("it", String.class));
         second.consume(1, delivered::add);
 
@@ -164,7 +164,7 @@ final class SimulatedQueueTest {
             default -> client.totemic().closeAsync();
         }
 
-        assertThat(awaitDelivery(2, Duration.ofSeconds(15)).attempt()).isEqualTo(cluster.seed() % 4 < 2 ? 2 : 1);
+        assertThat(awaitDelivery(2, Duration.ofSeconds(15)).attempt()).isEqualTo(cluster.seed() % 4 < 3 ? 2 : 1);
     }
 
     @SimulatedTest(seeds = 2)

@@ -338,14 +338,48 @@ final class Agreement {
      * its disk.
      */
     private boolean isKnownToBeNew() {
-        if (!capabilities.has(Capability.LASTING_SESSIONS) || !hasRoster() || configuredReplicas() > 0) {
+        if (!isCountedByCensus()) {
             return false;
         }
-        final NodeSet knowing = reports.nodesWhere(report ->
-                report.provenance().hasDisk() && told.get(report.member()).knowsAsNew());
+        final NodeSet knowing =
+                reports.nodesWhere(report -> report.provenance().hasDisk() && noveltyFor(report) != Novelty.UNKNOWN);
         return isUntouched()
                 && isDurable()
                 && 2 * knowing.and(roster.nodes()).size() > roster.nodes().size();
+    }
+
+    /**
+     * Whether the members have all that was confirmed, because some were absent when a majority began the state. Such a
+     * node has never confirmed anything, so it proves as much as one with an intact, empty file.
+     */
+    private boolean hasAllBesideBlankNodes() {
+        final ReplicaSet set = reports.chosenSet();
+        if (!isCountedByCensus()
+                || isAdoption
+                || !chosen().isKnown()
+                || !set.sets().equals(List.of(roster.nodes()))) {
+            return false;
+        }
+        final NodeSet blank = blankNodes();
+        return set.isMajority(blank.plus(reports.nodesWhere(Report::counts)))
+                || (roster.nodes().isSubsetOf(reports.present())
+                        && ReplicaSet.isHalf(blank.plus(reports.nodesWhere(Report::isIntact)), roster.nodes()));
+    }
+
+    /** The nodes whose disks show that they have never had the state. */
+    NodeSet blankNodes() {
+        return reports.nodesWhere(report -> noveltyFor(report) == Novelty.NEW_AND_UNOPENED
+                && report.version().equals(Version.UNKNOWN)
+                && !report.hadState()
+                && !report.provenance().hasStoodAside());
+    }
+
+    private boolean isCountedByCensus() {
+        return capabilities.has(Capability.LASTING_SESSIONS) && hasRoster() && configuredReplicas() == 0;
+    }
+
+    private Novelty noveltyFor(final Report report) {
+        return told.get(report.member()).novelty();
     }
 
     /** Whether all members know the sessions of clients. */
@@ -373,7 +407,7 @@ final class Agreement {
     boolean isNewLife() {
         final boolean isWitnessed = reports.any(Report::isWitnessed) && majorities.allowsWitnesses();
         if (isDurable()) {
-            return !isWitnessed && !majorities.hasAllThatWasConfirmed();
+            return !isWitnessed && !majorities.hasAllThatWasConfirmed() && !hasAllBesideBlankNodes();
         }
         // If nobody is absent, it does not matter which rounds a member has missed.
         final Predicate<Report> counts = isEverybody() ? Report::isKnown : Report::counts;

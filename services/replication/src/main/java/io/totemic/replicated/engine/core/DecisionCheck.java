@@ -31,7 +31,7 @@ final class DecisionCheck {
             }
         }
         if (!agreement.isNewLife()) {
-            checkProof(reports);
+            checkProof(reports, agreement.blankNodes());
         }
         final Mark confirmed = own.confirmed();
         Invariants.check(
@@ -60,10 +60,12 @@ final class DecisionCheck {
                 other);
     }
 
-    /** A life goes on only with witnesses, or with states on half of its nodes at least. */
-    private static void checkProof(final Reports reports) {
+    /**
+     * A life goes on only with witnesses, or with states on half of its nodes at least. That of a blank node is empty.
+     */
+    private static void checkProof(final Reports reports, final NodeSet blank) {
         final NodeSet nodes = reports.chosenSet().nodes();
-        final NodeSet withState = reports.nodesWhere(Report::isKnown);
+        final NodeSet withState = reports.nodesWhere(Report::isKnown).plus(blank);
         final boolean isChanging = reports.chosenSet().sets().size() > 1;
         Invariants.check(
                 reports.any(Report::isWitnessed) || isChanging || ReplicaSet.isHalf(withState, nodes),

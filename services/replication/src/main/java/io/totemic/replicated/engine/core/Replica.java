@@ -16,7 +16,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * One replica of a state machine: decides what it sends, and when a command is applied and answered.
@@ -145,8 +145,8 @@ public final class Replica {
     }
 
     /** Sets what says whether, by the census of this node, no node of a roster has had this state before. */
-    public void knowAsNewIf(final Predicate<AgreedRoster> condition) {
-        rounds.knowAsNewIf(condition);
+    public void useCensus(final Function<AgreedRoster, Novelty> novelty) {
+        rounds.useCensus(novelty);
     }
 
     /** Whether there is a quorum provider. */

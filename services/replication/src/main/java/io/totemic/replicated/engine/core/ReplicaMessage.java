@@ -46,7 +46,7 @@ public sealed interface ReplicaMessage {
      * @param hasLeasedReads the setting of the sender
      * @param isKeeper whether the sender goes by the settings of the other members; only keepers send it
      * @param confirmed how far the sender has seen its entries confirmed; {@link Mark#NONE} if it cannot tell
-     * @param knowsAsNew whether the census of its node, taken with the roster of this round, lacks the state
+     * @param novelty what the census of its node says, if that was taken with the roster of this round
      */
     record Tell(
             Round round,
@@ -59,7 +59,7 @@ public sealed interface ReplicaMessage {
             boolean hasLeasedReads,
             boolean isKeeper,
             Mark confirmed,
-            boolean knowsAsNew)
+            Novelty novelty)
             implements ReplicaMessage {
         Tell with(final Provenance other) {
             return new Tell(
@@ -73,7 +73,7 @@ public sealed interface ReplicaMessage {
                     hasLeasedReads,
                     isKeeper,
                     confirmed,
-                    knowsAsNew);
+                    novelty);
         }
     }
 
@@ -181,7 +181,8 @@ public sealed interface ReplicaMessage {
             return buffer.putInt(roster.expectedVotes()).array();
         }
         if (this instanceof Tell tell) {
-            final boolean hasMark = !tell.confirmed.equals(Mark.NONE) || tell.knowsAsNew;
+            final boolean isNew = tell.novelty != Novelty.UNKNOWN;
+            final boolean hasMark = !tell.confirmed.equals(Mark.NONE) || isNew;
             final ByteBuffer buffer = begin(
                     3,
                     tell.round,
@@ -193,7 +194,7 @@ public sealed interface ReplicaMessage {
                             + tell.bases.size() * Version.BYTES
                             + (tell.isKeeper || hasMark ? 1 : 0)
                             + (hasMark ? Mark.BYTES : 0)
-                            + (tell.knowsAsNew ? 1 : 0));
+                            + (isNew ? 1 : 0));
 
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
             tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
@@ -205,7 +206,7 @@ public sealed interface ReplicaMessage {
             if (hasMark) {
                 tell.confirmed.encode(buffer);
             }
-            return (tell.knowsAsNew ? buffer.put((byte) 1) : buffer).array();
+            return (isNew ? buffer.put(tell.novelty.number) : buffer).array();
         }
         if (this instanceof Stored stored) {
             return begin(7, stored.round, Long.BYTES).putLong(stored.index).array();
@@ -282,7 +283,7 @@ public sealed interface ReplicaMessage {
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() ? Mark.decode(buffer) : Mark.NONE,
-                            buffer.hasRemaining() && buffer.get() != 0);
+                            buffer.hasRemaining() ? Novelty.of(buffer.get()) : Novelty.UNKNOWN);
                 case 4, 11 ->
                     new Chunk(getRound(buffer), bytes[0] == 11, buffer.getInt(), buffer.getInt(), rest(buffer));
                 case 5 -> new Depart();

@@ -17,7 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
 import java.util.List;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * The rounds in which replicas agree on a state; see {@link Replica}. {@link RoundInput} has the table of the phases,
@@ -51,7 +51,7 @@ public final class Rounds {
     private Position decidedAt;
     private NodeSet nodesInForce = NodeSet.EMPTY;
 
-    private Predicate<AgreedRoster> isKnownAsNew = roster -> false;
+    private Function<AgreedRoster, Novelty> census = roster -> Novelty.UNKNOWN;
     private RingId ringWithGap;
 
     private int mostNodes;
@@ -91,8 +91,8 @@ public final class Rounds {
         return history.version();
     }
 
-    void knowAsNewIf(final Predicate<AgreedRoster> condition) {
-        isKnownAsNew = condition;
+    void useCensus(final Function<AgreedRoster, Novelty> novelty) {
+        census = novelty;
     }
 
     Following following() {
@@ -430,9 +430,9 @@ public final class Rounds {
                 settings.hasLeasedReads() || settings.isKeeper(),
                 settings.isKeeper(),
                 ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE,
-                !version().isKnown()
-                        && ring.has(Capability.LASTING_SESSIONS)
-                        && isKnownAsNew.test(agreement.roster())));
+                !version().isKnown() && ring.has(Capability.LASTING_SESSIONS)
+                        ? census.apply(agreement.roster())
+                        : Novelty.UNKNOWN));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */

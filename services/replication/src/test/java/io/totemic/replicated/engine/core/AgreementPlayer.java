@@ -90,7 +90,7 @@ final class AgreementPlayer {
                 false,
                 false,
                 Mark.NONE,
-                false);
+                Novelty.UNKNOWN);
     }
 
     private static Version versionOf(final Matcher state) {

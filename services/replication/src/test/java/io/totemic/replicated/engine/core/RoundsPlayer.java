@@ -240,7 +240,7 @@ final class RoundsPlayer {
                         false,
                         false,
                         Mark.NONE,
-                        false));
+                        Novelty.UNKNOWN));
     }
 
     private void deliver(final int sender, final ReplicaMessage message) {

@@ -90,7 +90,7 @@ public final class ReplicaTarget implements FuzzTarget {
                                 true,
                                 true,
                                 new Mark(8, 2),
-                                false)),
+                                Novelty.UNKNOWN)),
                 row(new ReplicaMessage.Chunk(ROUND, true, 0, missed.length, missed)),
                 row(
                         new ReplicaMessage.Overdue(List.of(SOURCE), true),
