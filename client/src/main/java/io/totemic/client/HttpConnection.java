@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -39,9 +40,14 @@ final class HttpConnection implements AutoCloseable {
         this.url = url;
     }
 
-    void connect(final InetAddress address, final SSLSocketFactory tls) throws IOException {
+    /** {@code limit} is zero for none. */
+    void connect(final InetAddress address, final Duration limit) throws IOException {
         tcp.setTcpNoDelay(true);
-        tcp.connect(new InetSocketAddress(address, url.port()));
+        tcp.connect(new InetSocketAddress(address, url.port()), (int) limit.toMillis());
+    }
+
+    /** Comes after {@link #connect}, also without TLS. */
+    void shakeHands(final SSLSocketFactory tls) throws IOException {
         final Socket socket = url.isSecure() ? TlsSocket.over(tcp, tls, url.host(), url.port()) : tcp;
         in = new BufferedInputStream(socket.getInputStream());
         out = new BufferedOutputStream(socket.getOutputStream());

@@ -30,6 +30,8 @@ import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -47,13 +49,29 @@ final class HttpTransport extends RealTimeTransport {
     /** With five nodes behind one address, one batch in a thousand needs more connections, and is repeated later. */
     private static final int MISDIRECTIONS_MAX = 32;
 
+    /** A balancer may pass a connection to a host that has failed, although the client's own node is well. */
+    private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(1);
+
+    private static final long LOOKS_APART_NS = TimeUnit.MILLISECONDS.toNanos(5);
+
     /** As long as any attempt to open a session may take. */
     private static final Duration RESOLVED_WITHIN = Duration.ofSeconds(10);
 
     /** One batch on its way. Whoever takes its connection decides whether that is closed or used again. */
     private static final class Sending {
+        /** Whether a lease may depend on it. */
+        private final boolean isUrgent;
+
         private HttpConnection connection;
         private boolean isAborted;
+
+        private Sending(final List<Call> calls, final boolean isPinned) {
+            final Call first = calls.get(0);
+            isUrgent = first instanceof Call.Heartbeat
+                    || (first instanceof Call.CheckStates && !isPinned)
+                    || first instanceof Call.ResumeSession
+                    || first instanceof Call.OpenSession;
+        }
 
         synchronized HttpConnection use(final HttpConnection next) {
             take().ifPresent(HttpConnection::close);
@@ -131,10 +149,16 @@ final class HttpTransport extends RealTimeTransport {
         /** The idle connections, the one that was used last first. */
         private final Deque<HttpConnection> idle = new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX);
 
+        /** The idle connection that no other call may take from the next heartbeat; null for none. */
+        private final AtomicReference<HttpConnection> reserved = new AtomicReference<>();
+
+        private final Openings openings = new Openings(System.nanoTime());
+
         /** 0 for any. */
         private volatile long node;
 
         private volatile boolean isAbandoned;
+        private volatile boolean hasConnected;
 
         private PinnedLine(final Server server) {
             this.server = server;
@@ -142,7 +166,7 @@ final class HttpTransport extends RealTimeTransport {
 
         @Override
         public Runnable send(final List<Call> calls, final Consumer<Response> onResponse) {
-            final Sending sending = new Sending();
+            final Sending sending = new Sending(calls, node != 0);
             senders.execute(() -> onResponse.accept(exchange(this, calls, sending)));
             return sending::abort;
         }
@@ -153,9 +177,15 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         @Override
+        public boolean hasConnected() {
+            return hasConnected;
+        }
+
+        @Override
         public void abandon() {
             isAbandoned = true;
             lines.remove(this);
+            unreserve();
             final HttpConnection last = server.mayBeBalanced || isClosed ? null : idle.poll();
             if (last != null) {
                 Optional.ofNullable(server.spare.put(address, last)).ifPresent(HttpConnection::close);
@@ -186,14 +216,55 @@ final class HttpTransport extends RealTimeTransport {
 
         private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
             Optional.ofNullable(server.spare.remove(to)).ifPresent(this::keep);
-            for (HttpConnection next = idle.poll(); next != null; next = idle.poll()) {
-                if (sending.use(next).isUsable()) {
-                    return next;
+            if (sending.isUrgent) {
+                final HttpConnection own = reserved.getAndSet(null);
+                if (own != null && sending.use(own).isUsable()) {
+                    return own;
                 }
             }
+            do {
+                for (HttpConnection next = idle.poll(); next != null; next = idle.poll()) {
+                    if (sending.use(next).isUsable()) {
+                        return next;
+                    }
+                }
+            } while (mustWait(sending));
             final HttpConnection fresh = sending.use(new HttpConnection(server.url));
-            fresh.connect(to, tls);
+            final long beganNs = System.nanoTime();
+            try {
+                fresh.connect(to, server.mayBeBalanced && node != 0 ? CONNECTED_WITHIN : Duration.ZERO);
+                hasConnected = true;
+                fresh.shakeHands(tls);
+            } finally {
+                openings.onEnded(beganNs, System.nanoTime());
+            }
             return fresh;
+        }
+
+        /** Pauses for a moment, unless this batch may open a connection. */
+        private boolean mustWait(final Sending sending) {
+            if (sending.isUrgent || sending.isAborted() || openings.tryToBegin(System.nanoTime())) {
+                return false;
+            }
+            LockSupport.parkNanos(LOOKS_APART_NS);
+            return true;
+        }
+
+        private void reserve(final HttpConnection connection) {
+            if (!reserved.compareAndSet(null, connection)) {
+                keep(connection);
+            } else if (isAbandoned || isClosed) {
+                closeIdle();
+            } else {
+                lines.add(this);
+            }
+        }
+
+        private void unreserve() {
+            final HttpConnection own = reserved.getAndSet(null);
+            if (own != null && !idle.offerFirst(own)) {
+                own.close();
+            }
         }
 
         private void keep(final HttpConnection connection) {
@@ -208,6 +279,7 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private void closeIdle() {
+            unreserve();
             closeAll(idle);
         }
     }
@@ -294,7 +366,7 @@ final class HttpTransport extends RealTimeTransport {
                     connection.onReached(line.node);
                 }
                 if (!reply.isLastOnConnection() && (!isMisdirected || line.server.isBalancedByRequest)) {
-                    sending.take().ifPresent(line::keep);
+                    sending.take().ifPresent(sending.isUrgent ? line::reserve : line::keep);
                 }
                 if (!isMisdirected) {
                     return reply.status() == HttpURLConnection.HTTP_OK
@@ -304,11 +376,12 @@ final class HttpTransport extends RealTimeTransport {
             }
             return new Failed(Failure.BUSY, "its load balancer keeps choosing other nodes than node " + line.node);
         } catch (final IOException | RuntimeException e) {
+            if (!mayBeSent) {
+                return unsent(e);
+            }
             // What has broken this connection has probably broken the others too.
             line.closeIdle();
-            return mayBeSent
-                    ? new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(line.server.url))
-                    : unsent(e);
+            return new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(line.server.url));
         } finally {
             sending.abort();
         }

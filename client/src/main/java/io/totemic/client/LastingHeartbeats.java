@@ -37,7 +37,9 @@ final class LastingHeartbeats implements Heartbeats {
     /** Holders renew their leases twice as often, which leaves them more time for a move. */
     private static final Duration WAIT_OF_HOLDER = Duration.ofMillis(500);
 
-    private static final Duration OVERDUE_MIN = Duration.ofMillis(500);
+    /** No other node could take over earlier, and the clients of a busy node must not all search at once. */
+    private static final Duration OVERDUE_MIN = Duration.ofSeconds(1);
+
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(4);
 
     /** How long a node that still answers has for the calls that it had when the client moved. */

@@ -32,8 +32,11 @@ final class Scout {
     private static final Duration HINDERED_FOR = Duration.ofMillis(500);
 
     private static final Duration LOOKS_APART_MAX = Duration.ofSeconds(4);
-    private static final Duration HOME_AFTER = Duration.ofSeconds(5);
-    private static final Duration HOME_AFTER_MAX = Duration.ofMinutes(1);
+
+    /** A node that has just started is slow, and the next one of a rolling restart is about to stop. */
+    private static final Duration HOME_AFTER = Duration.ofSeconds(45);
+
+    private static final Duration HOME_AFTER_MAX = Duration.ofMinutes(2);
 
     /** How often an address is asked that may stand for several nodes. */
     private static final int TRIES = 3;

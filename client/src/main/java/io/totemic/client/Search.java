@@ -19,18 +19,19 @@ import java.util.function.Consumer;
  */
 final class Search {
 
-    private static final Duration NEXT_AFTER = Duration.ofMillis(250);
+    private static final Duration NEXT_AFTER = Duration.ofMillis(500);
 
     /** By then each lease is over, and a keeper that is only slow must not be flooded with handshakes. */
     private static final Duration URGENT_FOR = Duration.ofSeconds(5);
 
     private static final Duration NEXT_AFTER_URGENCY = Duration.ofSeconds(1);
 
-    /** For a server that has no other question open. Further ones only replace a connection that may be stuck. */
     static final Duration ANSWERED_WITHIN = Duration.ofSeconds(4);
 
-    private static final Duration ANSWERED_AGAIN_WITHIN = Duration.ofSeconds(1);
-    private static final int OPEN_MAX = 6;
+    /** A server that has accepted the connection is probably just busy, and further handshakes would not help. */
+    private static final Duration REACHED_ANSWERS_WITHIN = Duration.ofMillis(1_500);
+
+    private static final int OPEN_MAX = 8;
 
     /** After so long a node will do on which a state does not serve, and after twice as long one that lacks a state. */
     private static final Duration CHOOSY_FOR = Duration.ofSeconds(1);
@@ -38,7 +39,7 @@ final class Search {
     /** A line that is pinned to a node which would take the session. */
     record Found(int server, Transport.Line line) {}
 
-    private record Probe(int server, Transport.Line line) {}
+    private record Probe(int server, Transport.Line line, long sentNs) {}
 
     private final Loop loop;
     private final Attachment attachment;
@@ -76,20 +77,18 @@ final class Search {
         final Duration pause =
                 hasLasted(URGENT_FOR) ? NEXT_AFTER_URGENCY.plus(loop.transport.jitter(NEXT_AFTER_URGENCY)) : NEXT_AFTER;
         cancelTimer = loop.after(pause, this::askNext);
-        if (open.size() < OPEN_MAX) {
+        if (open.size() < OPEN_MAX && open.keySet().stream().noneMatch(this::isPromising)) {
             server = (server + 1) % loop.transport.servers().size();
             asked++;
-            final Probe probe = new Probe(server, loop.transport.lineTo(server));
-            final boolean isFirst = open.keySet().stream().noneMatch(other -> other.server == server);
+            final Probe probe = new Probe(server, loop.transport.lineTo(server), loop.nowNs());
             open.put(
                     probe,
-                    new Exchange(
-                            loop,
-                            probe.line,
-                            question,
-                            isFirst ? ANSWERED_WITHIN : ANSWERED_AGAIN_WITHIN,
-                            response -> onResponse(probe, response)));
+                    new Exchange(loop, probe.line, question, ANSWERED_WITHIN, response -> onResponse(probe, response)));
         }
+    }
+
+    private boolean isPromising(final Probe probe) {
+        return probe.line.hasConnected() && loop.nowNs() - probe.sentNs < REACHED_ANSWERS_WITHIN.toNanos();
     }
 
     private void onResponse(final Probe probe, final Transport.Response response) {

@@ -65,6 +65,7 @@ final class Port {
     /** Made once: a layer builds the tables of its parser, which all its connections share. */
     private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> parser;
 
+    private final HandshakeTurns handshakes;
     private final SendBuffers buffers = new SendBuffers();
     private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
     private final SharedKillSwitch cutOff = KillSwitches.shared("totemic-connections");
@@ -85,6 +86,7 @@ final class Port {
         this.handler = handler;
         settings = ServerSettings.apply(config);
         parser = httpLayer();
+        handshakes = new HandshakeTurns(system, Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
         occupancy = new Occupancy(budget, tls.isPresent(), settings.maxConnections());
         patience = config.getDuration("totemic.management.request-patience");
         final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
@@ -168,7 +170,7 @@ final class Port {
     private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security(
             final BooleanSupplier hasIdledOut) {
         return tls.isPresent()
-                ? TlsLayer.of(tls.get(), hasIdledOut)
+                ? TlsLayer.of(tls.get(), hasIdledOut).atop(handshakes.layer())
                 : BidiFlow.fromFlows(
                                 Flow.<SslTlsOutbound>create(),
                                 Flow.<SessionBytes>create().map(SslTlsInbound.class::cast))

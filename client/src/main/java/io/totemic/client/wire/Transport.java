@@ -51,6 +51,11 @@ public interface Transport {
         /** Later batches must reach this node, even if a load balancer stands before it. Needs version 4. */
         default void pinTo(final long node) {}
 
+        /** Whether the server has accepted a new connection of this line. */
+        default boolean hasConnected() {
+            return false;
+        }
+
         /** No more batches follow, except for a last word. */
         default void abandon() {}
     }

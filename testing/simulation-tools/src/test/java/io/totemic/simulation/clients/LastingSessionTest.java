@@ -320,7 +320,7 @@ final class LastingSessionTest {
                 List.of(cluster.client(1, 2, 3), cluster.client(2, 3, 1), cluster.client(3, 1, 2));
 
         inTurn(cluster::leave);
-        cluster.runFor(Duration.ofMinutes(1));
+        cluster.runFor(Duration.ofMinutes(2));
 
         assertThat(clients)
                 .extracting(client -> client.node().orElseThrow().value())

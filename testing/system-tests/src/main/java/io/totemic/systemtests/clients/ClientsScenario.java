@@ -37,7 +37,7 @@ public final class ClientsScenario extends Scenario {
     private static final int DEFAULT_CLIENTS_MAX = 200;
 
     /** By default, a third of a client's handshake goes into a second key, which the keepers never use. */
-    private static final String ONE_KEY_SHARE = "-Djdk.tls.namedGroups=x25519";
+    static final String ONE_KEY_SHARE = "-Djdk.tls.namedGroups=x25519";
 
     @Mixin
     private RingOptions options;

@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.clients;
 
+import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.ScenarioFailure;
@@ -29,7 +30,9 @@ public final class Credentials {
     /** With these further IP addresses in the certificate. */
     static void create(final Path directory, final List<String> addresses) throws IOException, InterruptedException {
         final String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bench"
-                + " -addext subjectAltName=IP:127.0.0.1,DNS:localhost" + addresses.stream().map(",IP:"::concat).collect(Collectors.joining()) + " -keyout " + KEY + " -out " + CERTIFICATE;
+                + " -addext subjectAltName=IP:127.0.0.1,DNS:localhost"
+                + addresses.stream().map(",IP:"::concat).collect(Collectors.joining()) + " -keyout " + KEY + " -out "
+                + CERTIFICATE;
         final Commands.Output made = Commands.run(List.of(command.split(" ")), directory);
         ScenarioFailure.unless(made.status() == 0, "openssl has made no certificate: " + made.text());
         // A temporary file is readable only by its owner.
@@ -42,9 +45,12 @@ public final class Credentials {
 
     /** For a process in that directory. */
     public static TotemicClient connect(final List<String> servers) {
+        return builder(servers).connect();
+    }
+
+    static ClientBuilder builder(final List<String> servers) {
         return TotemicClient.builder(servers.toArray(String[]::new))
                 .tokenFile(Path.of(TOKEN))
-                .caFile(Path.of(CERTIFICATE))
-                .connect();
+                .caFile(Path.of(CERTIFICATE));
     }
 }

@@ -23,7 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Each of three keepers is restarted in turn, then killed, then cut off. No client may lose anything. */
-@Command(name = "sessions", description = "Clients hold on, half of them behind haproxy, while each keeper fails in turn.")
+@Command(
+        name = "sessions",
+        description = "Clients hold on, half of them behind haproxy, while each keeper fails in turn.")
 public final class SessionsScenario extends Scenario {
 
     private static final int CLIENTS_HOST = 4;
@@ -31,6 +33,10 @@ public final class SessionsScenario extends Scenario {
     private static final int STOP_LIMIT_S = 45;
     private static final int WATCHER_BYTES_MAX = 50_000;
     private static final Duration READY_WITHIN = Duration.ofMinutes(2);
+
+    /** All hosts share this machine, so each fault waits until the last move and the compilers have left it room. */
+    private static final Duration CALM = Duration.ofSeconds(15);
+
     private static final Duration CUT_FOR = Duration.ofSeconds(12);
     private static final String BALANCER = "https://127.0.0.1:7627";
 
@@ -70,14 +76,18 @@ public final class SessionsScenario extends Scenario {
     protected void run() throws Exception {
         Namespaces.requirePossible();
         ScenarioFailure.unless(Commands.status(List.of("haproxy", "-v")) == 0, "install haproxy first");
-        try (Namespaces spaces = new Namespaces("totemic-sessions", CLIENTS_HOST); KeeperRing keepers = new KeeperRing(options, spaces)) {
+        try (Namespaces spaces = new Namespaces("totemic-sessions", CLIENTS_HOST);
+                KeeperRing keepers = new KeeperRing(options, spaces)) {
             hosts = spaces;
             ring = keepers;
-            Credentials.create(ring.directory(), ring.nodes().stream().map(hosts::address).toList());
+            Credentials.create(
+                    ring.directory(), ring.nodes().stream().map(hosts::address).toList());
             ring.nodes().forEach(ring::startNode);
             awaitReady();
             try {
-                play(ring.nodes().stream().map(node -> "https://" + ring.address(node)).toList());
+                play(ring.nodes().stream()
+                        .map(node -> "https://" + ring.address(node))
+                        .toList());
             } finally {
                 others.forEach(NodeProcess::beginToKill);
             }
@@ -86,13 +96,16 @@ public final class SessionsScenario extends Scenario {
     }
 
     private void play(final List<String> servers) throws IOException, InterruptedException {
-        Files.writeString(ring.directory().resolve("haproxy.cfg"), HAPROXY.formatted(ring.address(1), ring.address(2), ring.address(3)));
+        Files.writeString(
+                ring.directory().resolve("haproxy.cfg"),
+                HAPROXY.formatted(ring.address(1), ring.address(2), ring.address(3)));
         start(List.of("haproxy", "-db", "-f", "haproxy.cfg"));
         final NodeProcess watcher = startJava(MeteredWatcher.class, servers);
         final long firstRead = watcher.ask("MEASURE", "BYTES").number(0);
         final List<NodeProcess> commands = List.of(startLocked(servers), startLocked(List.of(BALANCER)));
-        final List<NodeProcess> tenants = List.of(startTenants(servers), startTenants(List.of(BALANCER)));
+        final List<NodeProcess> occupants = List.of(startOccupants(servers), startOccupants(List.of(BALANCER)));
 
+        Thread.sleep(CALM.toMillis());
         watcher.ask("MEASURE", "BYTES");
         final long beganNs = System.nanoTime();
         for (final int node : ring.nodes()) {
@@ -113,32 +126,60 @@ public final class SessionsScenario extends Scenario {
             sayDone(node, "cut off");
         }
 
-        report().say("in the %d s of the restarts, a watcher of %d entries used %d bytes, and an idle client %d; the first read took %d",
-                restartsS, MeteredWatcher.ENTRIES, bytes.number(0), bytes.number(1), firstRead);
-        report().claim(bytes.number(0) - bytes.number(1) < WATCHER_BYTES_MAX, "the watch has cost %d bytes, less than %d", bytes.number(0) - bytes.number(1), WATCHER_BYTES_MAX);
-        report().claim(commands.stream().allMatch(NodeProcess::isAlive), "both commands under totemic lock still run %s",
-                commands.stream().flatMap(command -> command.log().stream()).toList());
-        checkTenants(tenants);
+        report().say(
+                        "in the %d s of the restarts, a watcher of %d entries used %d bytes, and an idle client %d; the first read took %d",
+                        restartsS, MeteredWatcher.ENTRIES, bytes.number(0), bytes.number(1), firstRead);
+        report().claim(
+                        bytes.number(0) - bytes.number(1) < WATCHER_BYTES_MAX,
+                        "the watch has cost %d bytes, less than %d",
+                        bytes.number(0) - bytes.number(1),
+                        WATCHER_BYTES_MAX);
+        report().claim(
+                        commands.stream().allMatch(NodeProcess::isAlive),
+                        "both commands under totemic lock still run %s",
+                        commands.stream()
+                                .flatMap(command -> command.log().stream())
+                                .toList());
+        checkOccupants(occupants);
     }
 
-    private void checkTenants(final List<NodeProcess> tenants) throws InterruptedException {
-        for (final NodeProcess process : tenants) {
+    private void checkOccupants(final List<NodeProcess> occupants) throws InterruptedException {
+        for (final NodeProcess process : occupants) {
             process.send("STOP");
         }
-        for (final NodeProcess process : tenants) {
+        for (final NodeProcess process : occupants) {
             process.await("STOPPED", 0);
         }
-        final NodeProcess.Line end = tenants.get(0).ask("SUM", "SUM");
-        final List<String> failures = reported("FAILED").map(line -> String.join(" ", line.fields())).toList();
-        report().claim(failures.isEmpty(), "no lease has lapsed, no token has changed, no entry has vanished, and no call has failed %s",
-                failures.stream().distinct().limit(3).toList());
+        final NodeProcess.Line end = occupants.get(0).ask("SUM", "SUM");
+        final List<String> failures =
+                reported("FAILED").map(line -> String.join(" ", line.fields())).toList();
+        report().claim(
+                        failures.isEmpty(),
+                        "no lease has lapsed, no token has changed, no entry has vanished, and no call has failed %s",
+                        failures.stream().distinct().limit(3).toList());
         final long counted = reported("COUNTED").count();
-        report().claim(end.number(0) == counted, "the counters have %d of %d confirmed increments", end.number(0), counted);
+        report().claim(
+                        end.number(0) == counted,
+                        "the counters have %d of %d confirmed increments",
+                        end.number(0),
+                        counted);
         final long begun = reported("BEGUN").count();
-        final long distinct = reported("BEGUN").map(line -> line.text(0)).distinct().count();
+        final long distinct =
+                reported("BEGUN").map(line -> line.text(0)).distinct().count();
         final long put = reported("PUT").count();
-        report().claim(begun == distinct && distinct + end.number(1) == put, "of %d jobs, %d were begun, %d of them again, and %d still wait", put, distinct, begun - distinct, end.number(1));
-        report().say("the slowest increment took %d ms", reported("COUNTED").mapToLong(line -> line.number(0)).max().orElseThrow());
+        report().claim(
+                        begun == distinct && distinct + end.number(1) == put,
+                        "of %d jobs, %d were begun, %d of them again, and %d still wait",
+                        put,
+                        distinct,
+                        begun - distinct,
+                        end.number(1));
+        report().say(
+                        "the slowest increment took %d ms",
+                        reported("COUNTED")
+                                .mapToLong(line -> line.number(0))
+                                .max()
+                                .orElseThrow());
     }
 
     private Stream<NodeProcess.Line> reported(final String word) {
@@ -151,8 +192,11 @@ public final class SessionsScenario extends Scenario {
         sayDone(node, what);
     }
 
-    private void sayDone(final int node, final String what) {
-        report().say("keeper %d was %s, and is back; %d failures so far", node, what, reported("FAILED").count());
+    private void sayDone(final int node, final String what) throws InterruptedException {
+        Thread.sleep(CALM.toMillis());
+        report().say(
+                        "keeper %d was %s, and is back; %d failures so far",
+                        node, what, reported("FAILED").count());
     }
 
     private void awaitReady() throws InterruptedException {
@@ -176,21 +220,30 @@ public final class SessionsScenario extends Scenario {
     }
 
     private NodeProcess startJava(final Class<?> main, final List<String> servers) {
-        final List<String> command = Commands.java("-Xms256m", "-Xmx256m", "-XX:TieredStopAtLevel=1", main.getName());
+        final List<String> command = Commands.java(
+                "-Xms256m", "-Xmx256m", "-XX:TieredStopAtLevel=1", ClientsScenario.ONE_KEY_SHARE, main.getName());
         command.addAll(servers);
         return start(command);
     }
 
-    private NodeProcess startTenants(final List<String> servers) throws InterruptedException {
-        final NodeProcess process = startJava(Tenants.class, servers);
+    private NodeProcess startOccupants(final List<String> servers) throws InterruptedException {
+        final NodeProcess process = startJava(Occupants.class, servers);
         process.send("START " + clients / 2);
         process.await("SETTLED", clients / 2 - 1);
         return process;
     }
 
     private NodeProcess startLocked(final List<String> servers) throws InterruptedException {
-        final NodeProcess process = start(Commands.totemic("lock", "--servers=" + String.join(",", servers), "--token-file=" + Credentials.TOKEN,
-                "--ca=" + Credentials.CERTIFICATE, "migration " + others.size(), "--", "sh", "-c", "echo " + NodeProcess.MARK + " RUNS; exec sleep 3600"));
+        final NodeProcess process = start(Commands.totemic(
+                "lock",
+                "--servers=" + String.join(",", servers),
+                "--token-file=" + Credentials.TOKEN,
+                "--ca=" + Credentials.CERTIFICATE,
+                "migration " + others.size(),
+                "--",
+                "sh",
+                "-c",
+                "echo " + NodeProcess.MARK + " RUNS; exec sleep 3600"));
         process.await("RUNS", 0);
         return process;
     }

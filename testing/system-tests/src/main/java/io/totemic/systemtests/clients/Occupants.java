@@ -17,38 +17,46 @@ import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
 import io.totemic.systemtests.harness.Child;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/** A process of {@link SessionsScenario}. Each of its clients leads, holds, consumes and counts until it is told to stop. */
-public final class Tenants {
+/**
+ * A process of {@link SessionsScenario}. Each of its clients leads or waits to, holds, consumes and counts until it is
+ * told to stop.
+ */
+public final class Occupants {
 
     private static final int COUNTERS = 10;
-    private static final int PAUSE_MS = 1_000;
+    private static final int ELECTIONS = 5;
+    private static final int POLL_MS = 100;
+
+    /** Keepers and clients share the machine, and a keeper that starts needs most of a core for itself. */
+    private static final int PAUSE_MAX_MS = 8_000;
+
     private static final Redelivery PATIENT = Redelivery.DEFAULT.withAckWait(Duration.ofHours(1));
 
     private final List<String> servers;
-    private final List<Thread> threads = new ArrayList<>();
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> stop = new CompletableFuture<>();
 
-    private Tenants(final List<String> servers) {
+    private Occupants(final List<String> servers) {
         this.servers = servers;
     }
 
     public static void main(final String[] arguments) throws Exception {
-        final Tenants tenants = new Tenants(List.of(arguments));
+        final Occupants occupants = new Occupants(List.of(arguments));
         Child.obey(words -> {
             switch (words[0]) {
-                case "START" -> tenants.start(Integer.parseInt(words[1]));
-                case "STOP" -> tenants.stop();
-                case "SUM" -> tenants.sum();
+                case "START" -> occupants.start(Integer.parseInt(words[1]));
+                case "STOP" -> occupants.stop();
+                case "SUM" -> occupants.sum();
                 default -> throw Child.unknown(words);
             }
         });
@@ -56,10 +64,12 @@ public final class Tenants {
 
     private void start(final int clients) {
         for (int i = 0; i < clients; i++) {
-            final TotemicClient client = Credentials.connect(servers);
-            threads.add(new DaemonThreads("tenant").newThread(() -> {
+            final TotemicClient client = Credentials.builder(servers)
+                    .name(UUID.randomUUID().toString())
+                    .connect();
+            threads.add(new DaemonThreads("occupant").newThread(() -> {
                 try (client) {
-                    live(client, UUID.randomUUID().toString());
+                    live(client, client.name());
                 } catch (final RuntimeException | InterruptedException failure) {
                     Child.report("FAILED " + failure);
                 }
@@ -78,8 +88,11 @@ public final class Tenants {
 
     private void sum() {
         try (TotemicClient client = Credentials.connect(servers)) {
-            final long sum = counters(client).values().stream().mapToLong(Long::longValue).sum();
-            Child.report("SUM " + sum + " " + join(client.queue("jobs", String.class).counts()).ready());
+            final long sum = counters(client).values().stream()
+                    .mapToLong(Long::longValue)
+                    .sum();
+            Child.report("SUM " + sum + " "
+                    + join(client.queue("jobs", String.class).counts()).ready());
         }
     }
 
@@ -92,21 +105,25 @@ public final class Tenants {
     }
 
     private void live(final TotemicClient client, final String self) throws InterruptedException {
-        final Election election = client.election(self);
+        final String office = "office " + threads.indexOf(Thread.currentThread()) % ELECTIONS + " of "
+                + ProcessHandle.current().pid();
+        final Election election = client.election(office);
         final HeldLock lock = join(client.acquire(self, Mode.EXCLUSIVE, null)).orElseThrow();
         final SharedMap<String, Long> presence = client.map("presence", String.class, Long.class);
         final Place entry = join(presence.put(self, 1L, Lifetime.EPHEMERAL));
-        final WorkQueue<String> longJobs = client.queue("long jobs", String.class);
         final WorkQueue<String> jobs = client.queue("jobs", String.class);
-        longJobs.consumeAsync(1, PATIENT, job -> {
+        // The first job of each client runs through all faults.
+        jobs.consumeAsync(2, PATIENT, job -> {
             Child.report("BEGUN " + job.value());
-            return stop;
+            return job.value().contains("/") ? CompletableFuture.completedFuture(null) : stop;
         });
-        jobs.consume(1, PATIENT, job -> Child.report("BEGUN " + job.value()));
-        join(longJobs.put(self));
+        join(jobs.put(self));
         Child.report("PUT");
-        while (!election.isLeader()) {
-            Thread.sleep(PAUSE_MS / 10);
+        while (!election.isLeader()
+                && client.leaderOf(office)
+                        .filter(leader -> !leader.name().equals(self))
+                        .isEmpty()) {
+            Thread.sleep(POLL_MS);
         }
         final Optional<Place> term = election.token();
         // The lock has the same heartbeats as the office, and tells of even the shortest gap.
@@ -122,8 +139,8 @@ public final class Tenants {
             Child.report("COUNTED " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs));
             join(jobs.put(self + "/" + round));
             Child.report("PUT");
-            Thread.sleep(ThreadLocalRandom.current().nextInt(2 * PAUSE_MS));
-            if (!election.token().equals(term)) {
+            Thread.sleep(ThreadLocalRandom.current().nextInt(PAUSE_MAX_MS));
+            if (!election.token().equals(term) && !stop.isDone()) {
                 Child.report("FAILED the leader of term " + term + " now has " + election.token());
             }
         }

@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+final class OpeningsTest {
+
+    private static final long MS = 1_000_000;
+
+    private final Openings openings = new Openings(0);
+
+    @Test
+    void shouldPauseForLongerAfterASlowHandshake() {
+        assertThat(openings.tryToBegin(0)).isTrue();
+        assertThat(openings.tryToBegin(30 * MS)).isFalse();
+
+        openings.onEnded(0, 40 * MS);
+
+        assertThat(openings.tryToBegin(199 * MS)).isFalse();
+        assertThat(openings.tryToBegin(200 * MS)).isTrue();
+    }
+
+    @Test
+    void shouldNotWaitForAHandshakeThatHangs() {
+        assertThat(openings.tryToBegin(0)).isTrue();
+
+        assertThat(openings.tryToBegin(1_499 * MS)).isFalse();
+        assertThat(openings.tryToBegin(1_500 * MS)).isTrue();
+    }
+}

@@ -1,0 +1,92 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.stream.javadsl.BidiFlow;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Lets the connections of one port begin their TLS handshakes in turn. Handshakes run on the same threads as requests,
+ * and after the failure of a keeper they would hold up the heartbeats of all clients until their leases are over. Safe
+ * from any thread.
+ */
+final class HandshakeTurns {
+
+    /** A client that sends only a part of its greeting must not stop the others. */
+    private static final Duration TURN_MAX = Duration.ofMillis(200);
+
+    private final ActorSystem<?> system;
+    private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+    private int free;
+
+    HandshakeTurns(final ActorSystem<?> system, final int atOnce) {
+        this.system = system;
+        free = atOnce;
+    }
+
+    /**
+     * For one connection, between its socket and TLS. A turn lasts from the first bytes of the client to the first of
+     * the server, so a distant client takes no longer than a near one.
+     */
+    BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> layer() {
+        final CompletableFuture<Void> answered = new CompletableFuture<>();
+        final AtomicBoolean hasBegun = new AtomicBoolean();
+        return BidiFlow.fromFlows(
+                Flow.<ByteString>create().map(bytes -> {
+                    if (!bytes.isEmpty()) {
+                        answered.complete(null);
+                    }
+                    return bytes;
+                }),
+                Flow.<ByteString>create()
+                        .mapAsync(
+                                1,
+                                bytes -> hasBegun.getAndSet(true)
+                                        ? CompletableFuture.completedFuture(bytes)
+                                        : awaitTurn(answered).thenApply(turn -> bytes)));
+    }
+
+    /** The turn ends when {@code answered} completes, which happens by itself after a while. */
+    CompletionStage<Void> awaitTurn(final CompletableFuture<Void> answered) {
+        return take().thenRun(() -> {
+            final Cancellable limit =
+                    system.scheduler().scheduleOnce(TURN_MAX, () -> answered.complete(null), system.executionContext());
+            final var unused = answered.thenRunAsync(
+                    () -> {
+                        limit.cancel();
+                        next().ifPresent(turn -> turn.complete(null));
+                    },
+                    system.executionContext());
+        });
+    }
+
+    /** No more can wait than the port has connections. */
+    private synchronized CompletableFuture<Void> take() {
+        final CompletableFuture<Void> turn = new CompletableFuture<>();
+        if (free > 0) {
+            free--;
+            turn.complete(null);
+        } else {
+            waiting.add(turn);
+        }
+        return turn;
+    }
+
+    private synchronized Optional<CompletableFuture<Void>> next() {
+        free += waiting.isEmpty() ? 1 : 0;
+        return Optional.ofNullable(waiting.poll());
+    }
+}
