@@ -172,7 +172,8 @@ final class ClientConsumer {
 
         /** The slots bound these calls. If one fails, the node and the client may disagree, so the enrolment ends. */
         private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
-            final var terms = new Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
+            final var terms =
+                    new Terms(loop.nowNs() + Math.max(ANSWERED_WITHIN.toNanos(), session.timeout.toNanos()), true);
             final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
                     .thenAcceptAsync(
                             result -> {

@@ -183,7 +183,7 @@ final class ClientLocks extends ThreadLocks {
         if (lock == null) {
             // A request that was given up may reach the node after its release.
             if (attachment.session() != null) {
-                sendRelease(status.id(), () -> {});
+                sendRelease(status.id(), isConfirmed -> {});
             }
             return;
         }
@@ -287,7 +287,7 @@ final class ClientLocks extends ThreadLocks {
         final Session session = lock.session;
         refuse(lock, LockTable.Reason.NOT_SERVING, "the request was withdrawn");
         if (lock.wasGranted()) {
-            final var unused = lock.over.thenRun(() -> lock.onReleased(session.equals(attachment.session())));
+            final var unused = lock.over.thenRun(lock::onReleased);
             session.removeUser();
         }
     }
@@ -298,7 +298,10 @@ final class ClientLocks extends ThreadLocks {
         lock.session = null;
         lock.isAccepted = false;
         if (session != null && session.equals(attachment.session())) {
-            sendRelease(lock.id, onDone);
+            sendRelease(lock.id, isConfirmed -> {
+                lock.isReleaseConfirmed = isConfirmed;
+                onDone.run();
+            });
             return;
         }
         if (session != null) {
@@ -307,11 +310,11 @@ final class ClientLocks extends ThreadLocks {
         onDone.run();
     }
 
-    private void sendRelease(final long id, final Runnable onDone) {
+    private void sendRelease(final long id, final Consumer<Boolean> onDone) {
         if (releasing.add(id)) {
             call(releases, (session, timeoutMs) -> new Call.Release(session.id, id), result -> {
                 releasing.remove(id);
-                onDone.run();
+                onDone.accept(result.answer() instanceof Answer.Done);
             });
         }
     }

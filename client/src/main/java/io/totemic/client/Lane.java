@@ -120,6 +120,16 @@ final class Lane {
         return call.result;
     }
 
+    /** Sends nothing before that. A state takes the numbered writes of a session only in their order. */
+    void startAfter(final CompletableFuture<?> earlier) {
+        if (!earlier.isDone()) {
+            loop.run(() -> {
+                isBusy = true;
+                final var unused = earlier.thenRunAsync(this::resume, loop::run);
+            });
+        }
+    }
+
     private void admit(final Pending call) {
         if (closedBecause != null) {
             refuse(call, new Answer.NotDone(Reason.REFUSED, closedBecause));
@@ -213,10 +223,12 @@ final class Lane {
             longestMs = Math.max(longestMs, timeoutMs);
             call.isInFlight = true;
             batch.add(call);
-            calls.add(
-                    session.isLasting && drafted instanceof Call.Numbered write
-                            ? numbered(call, write, session)
-                            : drafted);
+            if (session.isLasting && drafted instanceof Call.Numbered write) {
+                calls.add(numbered(call, write, session));
+            } else {
+                call.numbering = null;
+                calls.add(drafted);
+            }
         }
         if (batch.isEmpty()) {
             loop.run(this::send);

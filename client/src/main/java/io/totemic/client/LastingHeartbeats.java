@@ -239,9 +239,9 @@ final class LastingHeartbeats implements Heartbeats {
         }
         endSearch();
         session.onPlaced(at.server(), at.line(), opened);
-        contactNs = loop.nowNs();
         scout.onPlaced();
-        beat(true);
+        // Only a heartbeat counts as contact. Otherwise a slow client could keep its locks by moving for ever.
+        beat(false);
         attachment.onPlaced();
     }
 }

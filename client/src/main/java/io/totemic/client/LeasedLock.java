@@ -42,6 +42,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     Session session;
     long id;
     boolean isAccepted;
+    boolean isReleaseConfirmed;
     String value;
     Runnable cancelTimer = () -> {};
     private int grants;
@@ -118,9 +119,9 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         end(hasLease() ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
     }
 
-    /** The release is over. If the client has left its node meanwhile, the lock may have passed on long before. */
-    void onReleased(final boolean isSameSession) {
-        end(isSameSession ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
+    /** The release is over. Unless a node has confirmed it, the lock passes on at a moment that nobody can tell. */
+    void onReleased() {
+        end(isReleaseConfirmed ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
     }
 
     private void end(final LockScope.Standing how) {

@@ -32,6 +32,9 @@ final class StateCalls {
     private final List<Lane> lanes = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    /** Completes when the closed handles of the same state have made their last calls. */
+    private final CompletableFuture<?> earlierHandles;
+
     private volatile boolean mayCreate;
     private volatile Runnable onSession = () -> {};
     private volatile Supplier<Stream<Call.KeptConsumer>> onMoving = Stream::empty;
@@ -43,7 +46,9 @@ final class StateCalls {
             final ClientWatches watches,
             final StateName state,
             final Duration timeout,
-            final boolean mayCreate) {
+            final boolean mayCreate,
+            final CompletableFuture<?> earlierHandles) {
+        this.earlierHandles = earlierHandles;
         this.loop = loop;
         this.attachment = attachment;
         this.watches = watches;
@@ -55,6 +60,7 @@ final class StateCalls {
     /** A lane that is resumed and closed with this state. */
     Lane newLane() {
         final Lane lane = new Lane(loop, attachment);
+        lane.startAfter(earlierHandles);
         lanes.add(lane);
         return lane;
     }

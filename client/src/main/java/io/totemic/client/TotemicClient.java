@@ -348,8 +348,12 @@ public final class TotemicClient implements Coordinator {
             final Function<StateCalls, S> typed) {
         checkOpen();
         return handles.open(kind, name, types, isOver, () -> {
-            final var calls =
-                    new StateCalls(loop, attachment, watches, new StateName(kind, name), timeout, createsStates);
+            final StateName state = new StateName(kind, name);
+            final CompletableFuture<?> earlier = CompletableFuture.allOf(undrained.stream()
+                    .filter(closed -> closed.state.equals(state))
+                    .map(StateCalls::whenDrained)
+                    .toArray(CompletableFuture<?>[]::new));
+            final var calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates, earlier);
             final S opened = typed.apply(calls);
             undrained.add(calls);
             final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));

@@ -28,8 +28,11 @@ final class HandshakeTurns {
     /** A client that sends only a part of its greeting must not stop the others. */
     private static final Duration TURN_MAX = Duration.ofMillis(200);
 
+    /** After that a handshake begins out of turn, so that not even many such clients stop the others. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(2);
+
     private final ActorSystem<?> system;
-    private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
+    private final Queue<CompletableFuture<Boolean>> waiting = new ArrayDeque<>();
     private int free;
 
     HandshakeTurns(final ActorSystem<?> system, final int atOnce) {
@@ -56,36 +59,57 @@ final class HandshakeTurns {
                                 1,
                                 bytes -> hasBegun.getAndSet(true)
                                         ? CompletableFuture.completedFuture(bytes)
-                                        : awaitTurn(answered).thenApply(turn -> bytes)));
+                                        : awaitTurn(answered).thenApply(turn -> bytes))
+                        .watchTermination((none, ended) -> {
+                            ended.whenComplete((done, failure) -> answered.complete(null));
+                            return none;
+                        }));
     }
 
     /** The turn ends when {@code answered} completes, which happens by itself after a while. */
-    CompletionStage<Void> awaitTurn(final CompletableFuture<Void> answered) {
-        return take().thenRun(() -> {
-            final Cancellable limit =
-                    system.scheduler().scheduleOnce(TURN_MAX, () -> answered.complete(null), system.executionContext());
-            final var unused = answered.thenRunAsync(
-                    () -> {
-                        limit.cancel();
-                        next().ifPresent(turn -> turn.complete(null));
-                    },
-                    system.executionContext());
+    private CompletionStage<Void> awaitTurn(final CompletableFuture<Void> answered) {
+        final CompletableFuture<Boolean> hasTurn = take();
+        final Cancellable patience = after(WAIT_MAX, () -> giveUp(hasTurn));
+        return hasTurn.thenAccept(isGiven -> {
+            patience.cancel();
+            if (isGiven) {
+                final Cancellable limit = after(TURN_MAX, () -> answered.complete(null));
+                final var unused = answered.thenRunAsync(
+                        () -> {
+                            limit.cancel();
+                            next().ifPresent(turn -> turn.complete(true));
+                        },
+                        system.executionContext());
+            }
         });
     }
 
-    /** No more can wait than the port has connections. */
-    private synchronized CompletableFuture<Void> take() {
-        final CompletableFuture<Void> turn = new CompletableFuture<>();
+    private Cancellable after(final Duration time, final Runnable task) {
+        return system.scheduler().scheduleOnce(time, task, system.executionContext());
+    }
+
+    private synchronized CompletableFuture<Boolean> take() {
+        final CompletableFuture<Boolean> turn = new CompletableFuture<>();
         if (free > 0) {
             free--;
-            turn.complete(null);
+            turn.complete(true);
         } else {
             waiting.add(turn);
         }
         return turn;
     }
 
-    private synchronized Optional<CompletableFuture<Void>> next() {
+    private void giveUp(final CompletableFuture<Boolean> turn) {
+        final boolean wasWaiting;
+        synchronized (this) {
+            wasWaiting = waiting.remove(turn);
+        }
+        if (wasWaiting) {
+            turn.complete(false);
+        }
+    }
+
+    private synchronized Optional<CompletableFuture<Boolean>> next() {
         free += waiting.isEmpty() ? 1 : 0;
         return Optional.ofNullable(waiting.poll());
     }

@@ -227,6 +227,39 @@ final class ClientOverHttpsTest {
     }
 
     @Test
+    void shouldRefuseARequestThatIsMeantForAnotherNode() throws Exception {
+        for (final String node : List.of("1", "2")) {
+            final HttpRequest request = HttpRequest.newBuilder(URI.create(site.url + "/client/check-states"))
+                    .header("Authorization", "Bearer " + ClientSite.TOKEN)
+                    .header("Totemic-Node", node)
+                    .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                    .build();
+
+            assertThat(http.send(request, HttpResponse.BodyHandlers.discarding())
+                            .statusCode())
+                    .isEqualTo(node.equals("1") ? 200 : 421);
+        }
+    }
+
+    @Test
+    void shouldShakeHandsBesideConnectionsThatSendHalfAGreeting() throws Exception {
+        final int port = URI.create(site.url).getPort();
+        final List<Socket> stalled = new ArrayList<>();
+        try {
+            while (stalled.size() < 50) {
+                stalled.add(0, new Socket("127.0.0.1", port));
+                stalled.get(0).getOutputStream().write(new byte[] {22, 3, 3});
+            }
+
+            site.client().timeout(Duration.ofSeconds(8)).connect().close();
+        } finally {
+            for (final Socket socket : stalled) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
     void shouldAnswerEachExampleAsDescribed() throws Exception {
         site.node.map("visits", String.class, Long.class);
         site.node.queue("mails", String.class);

@@ -43,11 +43,11 @@ final class LimitedTokensTest {
     private static final String STRANGER = "a-token-for-strangers";
     private static final String READER = "a-token-for-readers";
     private static final String SHOP = "a-token-for-the-shop";
-    private static final List<String> NAMING_FIELDS = List.of("map", "queue", "topic", "election");
+    private static final List<String> NAMING_FIELDS = List.of("map", "queue", "topic", "election", "state");
 
     /** The calls that a token may make to a state that it can only read. */
-    private static final Set<String> READS =
-            Set.of("get", "count", "scan", "watch", "read-events", "last-place", "watch-topic", "count-jobs");
+    private static final Set<String> READS = Set.of(
+            "get", "count", "scan", "watch", "read-events", "last-place", "watch-topic", "count-jobs", "get-leader");
 
     private static ClientSite site;
     private static HttpClient http;
@@ -168,6 +168,7 @@ final class LimitedTokensTest {
         }
         final List<String> calls = EXAMPLES.keySet().stream()
                 .filter(call -> EXAMPLES.get(call).has("session") || call.equals("write") || call.equals("put-job"))
+                .filter(call -> !call.equals("resume-session"))
                 .toList();
 
         for (final String call : calls) {
@@ -179,13 +180,59 @@ final class LimitedTokensTest {
         }
 
         assertThat(EXAMPLES.keySet())
-                .allMatch(call -> calls.contains(call) || namesSomething(call) || call.equals("open-session"));
+                .allMatch(call -> calls.contains(call)
+                        || namesSomething(call)
+                        || Set.of("open-session", "check-states", "resume-session")
+                                .contains(call));
         assertThat(post(ClientSite.TOKEN, "heartbeat", example("heartbeat", session))
                         .body())
                 .contains("\"id\":1");
         assertThat(post(ClientSite.TOKEN, "close-session", example("close-session", session))
                         .statusCode())
                 .isEqualTo(200);
+    }
+
+    @Test
+    void shouldLetNoOtherNameResumeOrCloseASession() throws Exception {
+        install(SHOP + " name=shop write=*");
+        try (TotemicClient probe = site.client().connect()) {
+            final String session = JSON.readTree(post(ClientSite.TOKEN, "open-session", "{\"timeoutMs\":60000}")
+                            .body())
+                    .get("session")
+                    .asText();
+            final ObjectNode named = JSON.createObjectNode().put("session", session);
+            post(ClientSite.TOKEN, "attach", named.deepCopy().put("state", "locks"));
+            assertThat(post(
+                                    ClientSite.TOKEN,
+                                    "acquire",
+                                    named.deepCopy().put("id", 1).put("key", "resumable"))
+                            .body())
+                    .contains("GRANTED");
+            final ObjectNode resume = named.deepCopy().put("epoch", 2);
+            resume.putArray("states").add("locks");
+            resume.putArray("locks")
+                    .addObject()
+                    .put("id", 1)
+                    .put("key", "resumable")
+                    .put("held", true);
+            final ObjectNode close = named.deepCopy();
+            close.putArray("states").add("locks");
+
+            assertThat(post(STRANGER, "resume-session", resume).statusCode()).isEqualTo(410);
+            assertThat(inBatch(STRANGER, "resume-session", resume).get("answer").asText())
+                    .isEqualTo("session-ended");
+            final ObjectNode beat = JSON.createObjectNode()
+                    .put("waitMs", 500)
+                    .set(
+                            "session",
+                            JSON.readTree(post(SHOP, "resume-session", resume).body())
+                                    .get("session"));
+            Waits.awaitUntil(() -> post(SHOP, "heartbeat", beat).body().contains("\"lost\":[\"locks\"]"));
+            post(SHOP, "close-session", close);
+
+            assertThat(probe.lock("resumable").tryLock(1, TimeUnit.SECONDS)).isFalse();
+            assertThat(post(ClientSite.TOKEN, "heartbeat", named).body()).contains("GRANTED");
+        }
     }
 
     @Test

@@ -25,6 +25,9 @@ public interface OpenState {
     /** Only for a state that has guests. The request comes before all calls that are made after it. */
     default void host(final GuestRequest request) {}
 
+    /** The state has been given all that the client still wants there, and may take the rest from the guest. */
+    default void onListed(final Visit visit) {}
+
     boolean isClosed();
 
     void close();

@@ -10,14 +10,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.client.Acquisition;
 import io.totemic.client.HeldLock;
 import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.engine.ProxyLock;
 import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -143,8 +146,8 @@ final class LockCommandTest {
         final Process process = startStubborn(shell, signal);
         final List<String> ids = processesOf(process);
         signal(signal, process);
-        Waits.within(ProxyLock.LEASE_MAX.plusSeconds(1))
-                .until(() -> ids.stream().noneMatch(LockCommandTest::isRunning));
+        // The longest lease of a keeper, and a second.
+        Waits.within(Duration.ofSeconds(6)).until(() -> ids.stream().noneMatch(LockCommandTest::isRunning));
         if (signal.equals("STOP")) {
             signal("CONT", process);
             assertThat(process.waitFor()).isEqualTo(76);
@@ -152,7 +155,35 @@ final class LockCommandTest {
     }
 
     @Test
-    void shouldStopTheCommandWhenItsNodeEnds(@TempDir final Path directory) throws Exception {
+    void shouldBeShownByItsNameAndEndedByAnOperator(@TempDir final Path directory) throws Exception {
+        final Process process = shell.start("lock --name migrator shown -- sh -c", "echo up; exec sleep 200");
+        assertThat(process.inputReader(UTF_8).readLine()).isEqualTo("up");
+        final String node = " --node " + shell.keeper.httpUrl();
+        final Path token = Files.writeString(directory.resolve("token"), Shell.OPERATOR);
+
+        assertThat(shell.run("data locks" + node).output()).containsPattern("shown +exclusive +migrator ");
+        final Matcher row = Pattern.compile("(\\w{16}) +migrator +\\S+ +attached +127.0.0.1 +\\w+ +\\ds +1 +0 ")
+                .matcher(shell.run("data sessions" + node).output());
+        assertThat(row.find()).isTrue();
+        try (InputStream metrics =
+                URI.create(shell.keeper.httpUrl() + "/metrics").toURL().openStream()) {
+            assertThat(new String(metrics.readAllBytes(), UTF_8))
+                    .contains("totemic_client_locks_held{client=\"migrator\"} 1");
+        }
+        assertThat(shell.run("data end-session " + row.group(1) + node).errors())
+                .contains("401");
+        assertThat(shell.run("data end-session " + row.group(1) + node + " --token-file " + token)
+                        .status())
+                .isZero();
+
+        final Shell.Result result = Shell.finish(process, "");
+        assertThat(result.status()).isEqualTo(76);
+        assertThat(result.errors()).contains("an operator has ended the session");
+        acquire("shown", Mode.EXCLUSIVE, 2);
+    }
+
+    @Test
+    void shouldStopTheCommandWhenItsOnlyNodeEnds(@TempDir final Path directory) throws Exception {
         try (Shell own = new Shell(directory)) {
             final Process process = startStubborn(own, "e");
             final List<String> ids = processesOf(process);

@@ -12,6 +12,7 @@ import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -19,10 +20,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A keeper in this JVM, a Java client of it, and commands in JVMs of their own. */
 final class Shell implements AutoCloseable {
     record Result(int status, String output, String errors) {}
+
+    static final String OPERATOR = "token-of-the-operators";
 
     final RunningNode keeper;
     final TotemicClient client;
@@ -38,7 +42,10 @@ final class Shell implements AutoCloseable {
         keeper = RunningNode.start(
                 Files.writeString(directory.resolve("corosync.conf"), text),
                 LoneNode.SELF,
-                ManagementSettings.parse(":0").withClientTokenFile(token),
+                ManagementSettings.parse(":0")
+                        .withAccess(new AccessSettings(Optional.empty(), Optional.empty(), true))
+                        .withClientTokenFile(token)
+                        .withTokenFile(Files.writeString(Files.createTempFile(directory, "token", ""), OPERATOR)),
                 Instrumentation.NONE);
         client = TotemicClient.builder(keeper.httpUrl()).tokenFile(token).connect();
     }

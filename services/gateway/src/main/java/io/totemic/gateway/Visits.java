@@ -10,7 +10,6 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
-import io.totemic.lock.engine.TableCalls;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.Visit;
 import java.util.LinkedHashMap;
@@ -84,10 +83,7 @@ final class Visits implements LockScope.Holding {
                 return CompletableFuture.completedFuture(Refusal.TOO_MANY_STATES.because(
                         "a session can use at most " + Limits.STATES_IN_SESSION_MAX + " states"));
             }
-            final Visit visit = begin(call.state(), state, true);
-            if (state instanceof TableCalls table) {
-                table.onListed(visit);
-            }
+            state.onListed(begin(call.state(), state, true));
         }
         final Attached attached = byState.get(call.state());
         Optional.ofNullable(call.answeredBelow()).ifPresent(attached.visit::forgetBelow);

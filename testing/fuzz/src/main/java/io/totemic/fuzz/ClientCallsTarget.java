@@ -56,7 +56,17 @@ final class ClientCallsTarget implements FuzzTarget {
                  {"call":"consume","queue":"q","session":"s","consumer":1,"slots":2},
                  {"call":"end-job","session":"s","consumer":1,"number":1,"ending":"FAILED","error":"e"},
                  {"call":"watch-topic","session":"s","id":1,"topic":"t"}]
-                """.getBytes(StandardCharsets.UTF_8));
+                """.getBytes(StandardCharsets.UTF_8), """
+                [{"call":"open-session","name":"n","timeoutMs":3000},
+                 {"call":"attach","session":"s","state":"map/m","answeredBelow":2},
+                 {"call":"publish","topic":"t","value":7,"session":"s","once":{"number":1,"underLock":true}},
+                 {"call":"resume-session","session":"s","epoch":2,"states":["locks","queue/q"],
+                  "locks":[{"id":1,"key":"k","held":true}],"consumers":[{"queue":"q","consumer":1,"slots":1,"after":1,
+                  "jobs":[{"number":1,"id":"a","token":"00000000000000010000000000000002"}]}]},
+                 {"call":"publish-value","session":"s","id":1,"value":"v"},
+                 {"call":"get-leader","election":"e"}]
+                """.getBytes(
+                        StandardCharsets.UTF_8));
     }
 
     @Override

@@ -12,10 +12,12 @@ import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.memory.Footprint;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.Demanding;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.spi.Content;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The replicated state machine of a lock table, with its codecs. */
@@ -79,7 +82,12 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
      * @param until for {@link Kind#SETTLE}; for a downgrade or a value, the token of the holder
      * @param value empty except for {@link Kind#PUBLISH}, in which it precedes the key, after its length as an i32
      */
-    record Change(Kind kind, long requestNumber, String key, Place until, String value) {
+    record Change(Kind kind, long requestNumber, String key, Place until, String value) implements Demanding {
+
+        @Override
+        public boolean isReadableWith(final Predicate<Capability> ringHas) {
+            return kind != Kind.PUBLISH || ringHas.test(Capability.LASTING_SESSIONS);
+        }
 
         Change(final Kind kind, final long requestNumber, final String key, final Place until) {
             this(kind, requestNumber, key, until, "");

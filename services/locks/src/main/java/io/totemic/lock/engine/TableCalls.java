@@ -172,6 +172,7 @@ public final class TableCalls implements LockEngine.Table, OpenState {
     }
 
     /** The table has been given all requests that the client has brought along, and may release its others. */
+    @Override
     public void onListed(final Visit visit) {
         table.tell(new TableSignal.Listed(visit));
     }

@@ -220,7 +220,8 @@ public final class ProxyQueue implements QueueStore, OpenState {
     }
 
     /** The guest has no other consumers than those that were added. */
-    void onListed(final Visit visit) {
+    @Override
+    public void onListed(final Visit visit) {
         actor.tell(new QueueSignal.OfGuest(visit, new QueueSignal.Listed()));
     }
 

@@ -11,6 +11,7 @@ import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.spi.Visit;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +53,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
 
     private final Map<JobClaim, CompletableFuture<Void>> settling = new HashMap<>();
     private final Map<Long, CompletableFuture<Boolean>> ending = new HashMap<>();
+    private final Duration askedWithin;
     private boolean isAdopting;
     private int slots;
     private long lastNumber;
@@ -76,6 +78,9 @@ final class SessionConsumer implements QueueSignal.Receiver {
         this.queue = queue;
         group = call.state().group();
         this.onNews = onNews;
+        askedWithin = visit.map(guest -> guest.identity().timeout())
+                .orElse(Limits.SESSION_TIMEOUT)
+                .plus(Limits.WAIT_MAX);
         // The actor of the queue may call back at once.
         synchronized (this) {
             askedAtNs = nowNs;
@@ -221,9 +226,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
 
     /** Stops if its queue is closed, or if nobody asks for its jobs, as after a call that came after its stop. */
     synchronized boolean stopIfUseless(final long nowNs) {
-        if (queue.isClosed()
-                || nowNs - askedAtNs
-                        >= Limits.SESSION_TIMEOUT.plus(Limits.WAIT_MAX).toNanos()) {
+        if (queue.isClosed() || nowNs - askedAtNs >= askedWithin.toNanos()) {
             stop(queue.isClosed());
         }
         return isStopped;

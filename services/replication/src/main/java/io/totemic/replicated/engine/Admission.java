@@ -8,6 +8,7 @@ import io.totemic.UnsendableMessageException;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -158,8 +159,9 @@ final class Admission<S, C, R> {
     /** The client may have made the command before it saw that an older build has joined. */
     private boolean isForOtherRing(final C command) {
         return command instanceof RepeatableMachine.Numbered<?> numbered
-                && numbered.guest() != null
-                && !core.admitsGuests();
+                && ((numbered.guest() != null && !core.ringHas(Capability.LASTING_SESSIONS))
+                        || (numbered.command() instanceof Demanding demanding
+                                && !demanding.isReadableWith(core::ringHas)));
     }
 
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {

@@ -74,7 +74,10 @@ record GuestRules<S, C, R>(HostingMachine<S, C, R> machine) {
                 new Result<>(command.client(), true, applied.result()));
     }
 
-    /** An older build takes all guests for lost replicas, so in a round with one all others must do the same. */
+    /**
+     * An older build takes all guests for lost replicas, so in a round with one all others must do the same. They also
+     * do when a life begins.
+     */
     Remembered<S, R> retain(final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         if (!stayed.contains(LogEntry.Agreed.GUESTS)) {
             return new Remembered<>(

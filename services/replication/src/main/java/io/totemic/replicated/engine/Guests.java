@@ -31,6 +31,7 @@ import org.pcollections.TreePMap;
  * any        revoke                              the same, but no attach or command counts any more
  * any        end at its place, or by its client  (none)
  * any        round with an older build           (none)
+ * any        round that begins a new life        (none)
  * </pre>
  *
  * @param byKey stays the same object while only writes are made, so a host need not look at it after each of them

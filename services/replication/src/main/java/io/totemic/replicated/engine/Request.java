@@ -62,6 +62,14 @@ public interface Request<S, C, R> {
             Optional<GuestCall> guest,
             Consumer<Answer<R>> client)
             implements Request<S, C, R> {
+
+        @Override
+        public Optional<String> refusalOn(final Observation<S> replica) {
+            return command instanceof Demanding demanding && !demanding.isReadableWith(replica.capabilities()::has)
+                    ? Optional.of("a node runs a build that does not know this command: upgrade all nodes")
+                    : Optional.empty();
+        }
+
         @Override
         public C command(final Observation<S> replica) {
             return command;

@@ -14,7 +14,10 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.RepeatableMachine.Numbered;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
+import io.totemic.spi.Visit;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What {@link ExactlyOnce} adds to the commands and states of a state machine. */
 public final class RepeatableTargets {
@@ -29,10 +32,11 @@ public final class RepeatableTargets {
     public static <S, C, R> FuzzTarget commands(
             final StateMachine<S, C, R> machine, final PayloadCodec<C> commands, final C example) {
         final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
-        final Remembered<S, R> state = after(repeatable, example);
+        final Remembered<S, R> state = withGuest(repeatable, example);
         return new CodecTarget<>(
                 RepeatableMachine.commands(commands, true),
-                List.of(numbered(1, example), numbered(2, example)),
+                Stream.concat(Stream.of(numbered(1, example), numbered(2, example)), ofGuest(example))
+                        .toList(),
                 command -> repeatable.apply(state, command, SENDER, PLACE));
     }
 
@@ -45,13 +49,31 @@ public final class RepeatableTargets {
         final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
         return new CodecTarget<>(
                 RepeatableMachine.states(states, results),
-                List.of(after(repeatable, example)),
+                List.of(after(repeatable, example), withGuest(repeatable, example)),
                 state -> repeatable.apply(state, numbered(2, example), SENDER, PLACE));
     }
 
     private static <S, C, R> Remembered<S, R> after(final RepeatableMachine<S, C, R> machine, final C command) {
         return machine.apply(machine.initialState(), numbered(1, command), SENDER, PLACE)
                 .state();
+    }
+
+    private static <S, C, R> Remembered<S, R> withGuest(final RepeatableMachine<S, C, R> machine, final C command) {
+        Remembered<S, R> state = after(machine, command);
+        for (final Numbered<C> next : ofGuest(command).limit(2).toList()) {
+            state = machine.apply(state, next, SENDER, PLACE).state();
+        }
+        return state;
+    }
+
+    /** The life of a session. */
+    private static <C> Stream<Numbered<C>> ofGuest(final C command) {
+        final Visit.Identity identity = new Visit.Identity(7, 1, "web-3/4711", Duration.ofSeconds(10));
+        return Stream.of(
+                new Numbered<C>(CLIENT, 3, 3, false, new GuestCommand.Attach(identity, true, 0), null),
+                new Numbered<C>(CLIENT, 4, 4, false, new GuestCommand.Send(7, 1, 1, 0, 1), command),
+                new Numbered<C>(CLIENT, 5, 5, false, new GuestCommand.Revoke(7), null),
+                new Numbered<C>(CLIENT, 6, 6, false, new GuestCommand.End(7, PLACE), null));
     }
 
     private static <C> Numbered<C> numbered(final long number, final C command) {

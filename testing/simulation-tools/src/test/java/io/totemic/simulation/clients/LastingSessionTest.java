@@ -458,4 +458,100 @@ final class LastingSessionTest {
 
         assertThat(await(mapOf(cluster.client(2)).get("a"))).isEmpty();
     }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldNotMakeAWriteWhoseLockWasReleasedOutOfReach(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final SimulatedClient other = cluster.client(2);
+        await(mapOf(client).put("a", "first"));
+        final HeldLock held = await(request(client));
+        client.cutOff();
+        cluster.runFor(Duration.ofSeconds(2));
+        final CompletionStage<Place> late = mapOf(client).put("a", "late");
+        held.close();
+
+        await(request(other));
+        await(mapOf(other).put("a", "of the successor"));
+        client.heal();
+
+        assertThatThrownBy(() -> await(late)).hasRootCauseInstanceOf(NotDoneException.class);
+        assertThat(await(mapOf(other).get("a")).map(Entry::value)).contains("of the successor");
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldKeepAJobThroughAnAbsenceWithinALongTimeout(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(Duration.ofMinutes(1), 1, 2, 3);
+        final WorkQueue<String> queue = client.totemic().queue("jobs", String.class);
+        final List<Job<String>> begun = new ArrayList<>();
+        queue.consumeAsync(2, Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)), job -> {
+            begun.add(job);
+            return new CompletableFuture<>();
+        });
+        await(queue.put("long"));
+        cluster.runFor(SOON);
+
+        client.cutOff();
+        cluster.runFor(Duration.ofSeconds(45));
+        client.heal();
+        cluster.runFor(A_WHILE);
+
+        assertThat(begun).hasSize(1);
+        assertThat(begun.get(0).whenLost()).isNotDone();
+    }
+
+    @SimulatedTest(
+            seeds = 8,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldMakeTheWritesOfAClosedMapBeforeThoseOfItsSuccessor(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1).delay(Duration.ofMillis(100));
+        final SharedMap<String, String> closed = mapOf(client);
+        await(closed.put("a", "first"));
+
+        final CompletionStage<Place> earlier = closed.put("a", "earlier");
+        closed.close();
+        final CompletionStage<Place> later = mapOf(client).put("a", "later");
+
+        assertThat(await(earlier)).isLessThan(await(later));
+    }
+
+    /**
+     * Found by seed 448536946417 of the application: the stale replica delivered a finished job under its old token.
+     */
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldNotBringAnOldClaimBackByAForcedRecovery(final SimulatedCluster given) {
+        start(given);
+        final WorkQueue<String> queue =
+                cluster.client(Duration.ofMinutes(1), 1, 2, 3).totemic().queue("jobs", String.class);
+        final CompletableFuture<Void> work = new CompletableFuture<>();
+        final List<Place> tokens = new ArrayList<>();
+        queue.consumeAsync(1, Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)), job -> {
+            tokens.add(job.token());
+            return work;
+        });
+        await(queue.put("once"));
+        cluster.runFor(SOON).kill(3).runFor(SOON);
+        work.complete(null);
+
+        cluster.runFor(SOON)
+                .kill(1, 2)
+                .loseDisk(1)
+                .loseDisk(2)
+                .start()
+                .awaitOneRing()
+                .runFor(Duration.ofSeconds(3));
+        assertThat(await(cluster.totemic(3).replicas().forceRecovery("totemic.queue/jobs")))
+                .isTrue();
+        cluster.runFor(A_WHILE);
+
+        assertThat(tokens).hasSize(2).doesNotHaveDuplicates();
+    }
 }

@@ -127,7 +127,8 @@ public final class SessionsScenario extends Scenario {
         }
 
         report().say(
-                        "in the %d s of the restarts, a watcher of %d entries used %d bytes, and an idle client %d; the first read took %d",
+                        "in the %d s of the restarts, a watcher of %d entries used %d bytes, and an idle client %d;"
+                                + " the first read took %d",
                         restartsS, MeteredWatcher.ENTRIES, bytes.number(0), bytes.number(1), firstRead);
         report().claim(
                         bytes.number(0) - bytes.number(1) < WATCHER_BYTES_MAX,

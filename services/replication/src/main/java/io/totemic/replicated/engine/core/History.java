@@ -83,7 +83,8 @@ final class History {
         agreement.renumbering(begun).ifPresent(renumbering -> out.add(new StateEffect.Renumber(renumbering)));
         version = begun.after(agreement.round().opener(), agreement.round().number());
         final SortedSet<GroupMember> stayed = new TreeSet<>(agreement.stayed());
-        if (hasGuests && agreement.admitsGuests()) {
+        // A new life may have lost what became of the claims and writes of its guests.
+        if (hasGuests && agreement.admitsGuests() && !agreement.isNewLife()) {
             stayed.add(LogEntry.Agreed.GUESTS);
         }
         final LogEntry.Agreed agreed =

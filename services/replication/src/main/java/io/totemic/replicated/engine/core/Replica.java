@@ -139,9 +139,9 @@ public final class Replica {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
     }
 
-    /** Whether all members of the ring know the sessions of clients. */
-    public boolean admitsGuests() {
-        return ring.has(Capability.LASTING_SESSIONS);
+    /** Whether all members of the ring have this capability. */
+    public boolean ringHas(final Capability capability) {
+        return ring.has(capability);
     }
 
     /** Sets what says whether, by the census of this node, no node of a roster has had this state before. */
