@@ -13,6 +13,7 @@ import io.totemic.map.SharedMap;
 import io.totemic.queue.Redelivery;
 import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
+import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -97,14 +97,8 @@ final class Residents {
 
     private SimulatedClient connect() {
         final Duration timeout = stage.limits().standstill(3, Duration.ZERO).plus(Limits.SESSION_TIMEOUT);
-        final int size = stage.cluster().all().size();
-        final int first = stage.random().nextInt(size);
-        return stage.cluster()
-                .client(
-                        Collections.min(List.of(timeout, Limits.SESSION_TIMEOUT_MAX)),
-                        IntStream.range(0, size)
-                                .map(i -> 1 + (first + i) % size)
-                                .toArray());
+        return new ClientFaults(stage.random(), 0, 0)
+                .start(stage.cluster(), Collections.min(List.of(timeout, Limits.SESSION_TIMEOUT_MAX)));
     }
 
     private void lose(final String what) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.faults;
 
+import io.totemic.client.wire.Limits;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
@@ -35,9 +36,14 @@ public record ClientFaults(SplittableRandom random, int pauseMaxMs, int repairs)
 
     /** Starts a client that tries all nodes in turn, beginning with any. */
     public SimulatedClient start(final SimulatedCluster cluster) {
+        return start(cluster, Limits.SESSION_TIMEOUT);
+    }
+
+    public SimulatedClient start(final SimulatedCluster cluster, final Duration sessionTimeout) {
         final int size = cluster.all().size();
         final int first = random.nextInt(size);
         return cluster.client(
+                sessionTimeout,
                 IntStream.range(0, size).map(i -> 1 + (first + i) % size).toArray());
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Limits;
 import io.totemic.lock.LockTable.Mode;
@@ -37,6 +38,7 @@ import java.util.stream.IntStream;
  *   <li>No lock has two holders that exclude each other, the election has no two leaders, and tokens grow.
  *   <li>The map is linearizable, and the writes of a client keep their order.
  *   <li>Each copy that a watcher keeps equals the map at its place.
+ *   <li>A client that has moved loses nothing by its former node.
  *   <li>Each call is answered within its timeout.
  *   <li>In the end watchers know the map, and clients that are gone have left no lock and no ephemeral entry.
  * </ul>
@@ -123,7 +125,13 @@ final class ClientHistory implements History {
         living.stream()
                 .filter(process -> process.holding().isPresent())
                 .findFirst()
-                .ifPresent(random.nextInt(3) == 0 ? this::pauseBeyondSession : this::failNodeOf);
+                .ifPresent(holder -> {
+                    switch (random.nextInt(4)) {
+                        case 0 -> pauseBeyondSession(holder);
+                        case 1 -> outlastNodeOf(holder);
+                        default -> failNodeOf(holder);
+                    }
+                });
         areClientsFaulty = true;
         cluster.runFor(CALM);
         final CarefulFaults faults = new CarefulFaults(cluster, node -> false, NODE_PAUSE_MAX_MS)
@@ -141,7 +149,8 @@ final class ClientHistory implements History {
     }
 
     private ClientProcess startClient() {
-        final SimulatedClient client = clientFaults.start(cluster);
+        final SimulatedClient client = clientFaults.start(
+                cluster, random.nextInt(4) == 0 ? Limits.SESSION_TIMEOUT_MIN : Limits.SESSION_TIMEOUT);
         client.drift(DRIFT_MAX_PER_MILLE * random.nextInt(-1, 2));
         final ClientProcess process = new ClientProcess(this, cluster, client, "client " + all.size(), copies);
         all.add(process);
@@ -162,6 +171,26 @@ final class ClientHistory implements History {
         }
         cluster.runFor(CALM).join().start();
         holder.client.heal();
+    }
+
+    /** The node wakes up to a session that seems to have run out, although its client goes on elsewhere. */
+    private void outlastNodeOf(final ClientProcess holder) {
+        final NodeId node = holder.client.node().orElseThrow();
+        final HeldLock lock = holder.holding().orElseThrow().lock();
+        final Duration pause = Duration.ofMillis(CLIENT_PAUSE_MAX_MS);
+        count("faults: long pauses of the nodes of holders");
+        holder.holdFor(pause.plus(CALM));
+        if (random.nextBoolean()) {
+            cluster.pause(node.value(), pause);
+        } else {
+            cluster.blockReplicas(node.value());
+        }
+        cluster.runFor(pause.minus(STEP));
+        final boolean hasMoved = lock.isHeld();
+        cluster.unblockReplicas(node.value()).runFor(CALM.minus(STEP));
+        if (hasMoved && lock.whenLost().toCompletableFuture().isDone()) {
+            mistake("Reach: " + holder + " has lost its lock when its former node woke up");
+        }
     }
 
     /** The holder wakes up to an old answer with a lease, and cannot learn that its session has ended. */

@@ -98,6 +98,8 @@ public enum HistoryKind {
     ROLES(RoleHistory::new),
     /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */
     CLIENTS(ClientHistory::new),
+    /** A client of the protocol moves at the last moment, leaves a write behind, or returns after a loss of quorum. */
+    MOVES(MovesHistory::new),
 
     /** A busy map, confirmed by all nodes, a majority or the disks, while its sequencer or a follower fails. */
     SEQUENCER(SequencerHistory::new),

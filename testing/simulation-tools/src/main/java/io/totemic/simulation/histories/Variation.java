@@ -89,7 +89,7 @@ public record Variation(
                     QUEUE,
                     LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
-            case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER ->
+            case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER, MOVES ->
                 EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
             case PEOPLE, KEPT_PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));

@@ -37,4 +37,17 @@ final class ClientHistoryTest {
             return true;
         });
     }
+
+    @Test
+    void shouldStayRightForAClientThatMovesAtTheWorstMoments() {
+        final Map<String, Long> counts = new TreeMap<>();
+
+        Histories.drawn(HistoryKind.MOVES, OptionalInt.empty()).run(1, 12, outcome -> {
+            assertThat(outcome.violations()).as("seed %d", outcome.seed()).isEmpty();
+            counts.putAll(outcome.counts());
+            return true;
+        });
+
+        assertThat(counts).containsKeys("moves at the last moment", "writes left behind", "orphans without quorum");
+    }
 }

@@ -22,7 +22,13 @@ public final class KeeperRing extends Ring {
     }
 
     KeeperRing(final RingOptions options, final Hosts hosts) {
-        super(options, hosts, NODES, options.encrypted().configuration(hosts, NODES, List.of("token: 3000")).with("totemic", "keep: yes", "silence: 900"));
+        super(
+                options,
+                hosts,
+                NODES,
+                options.encrypted()
+                        .configuration(hosts, NODES, List.of("token: 3000"))
+                        .with("totemic", "keep: yes", "silence: 900"));
         this.hosts = hosts;
     }
 

@@ -34,8 +34,11 @@ public final class MeteredWatcher {
     private MeteredWatcher(final List<String> servers) throws IOException, InterruptedException {
         map = mapOf(Credentials.connect(servers));
         for (int first = 0; first < ENTRIES; first += ENTRIES_IN_WRITE) {
-            map.write(IntStream.range(first, first + ENTRIES_IN_WRITE).mapToObj(i -> Write.put("web/" + i, "10.0.0.1:8080/" + i)).toList())
-                    .toCompletableFuture().join();
+            map.write(IntStream.range(first, first + ENTRIES_IN_WRITE)
+                            .mapToObj(i -> Write.put("web/" + i, "10.0.0.1:8080/" + i))
+                            .toList())
+                    .toCompletableFuture()
+                    .join();
         }
         connect(servers, idleBytes);
         mapOf(connect(servers, watcherBytes)).watchPrefix("web/", (key, entry) -> told.release());
@@ -63,7 +66,9 @@ public final class MeteredWatcher {
         for (final String server : servers) {
             final ServerSocket relay = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
             relays.add("https://127.0.0.1:" + relay.getLocalPort());
-            new DaemonThreads("relay").newThread(() -> accept(relay, URI.create(server), bytes)).start();
+            new DaemonThreads("relay")
+                    .newThread(() -> accept(relay, URI.create(server), bytes))
+                    .start();
         }
         return Credentials.connect(relays);
     }
@@ -72,7 +77,9 @@ public final class MeteredWatcher {
         try {
             while (true) {
                 final Socket client = relay.accept();
-                new DaemonThreads("relay").newThread(() -> relay(client, server, bytes)).start();
+                new DaemonThreads("relay")
+                        .newThread(() -> relay(client, server, bytes))
+                        .start();
             }
         } catch (final IOException failure) {
             Child.report("FAILED " + failure);
@@ -80,8 +87,11 @@ public final class MeteredWatcher {
     }
 
     private static void relay(final Socket client, final URI server, final AtomicLong bytes) {
-        try (client; Socket keeper = new Socket(server.getHost(), server.getPort())) {
-            new DaemonThreads("relay").newThread(() -> copy(keeper, client, bytes)).start();
+        try (client;
+                Socket keeper = new Socket(server.getHost(), server.getPort())) {
+            new DaemonThreads("relay")
+                    .newThread(() -> copy(keeper, client, bytes))
+                    .start();
             copy(client, keeper, bytes);
         } catch (final IOException down) {
             // The client sees its connection closed, and tries another keeper.
@@ -90,9 +100,12 @@ public final class MeteredWatcher {
 
     private static void copy(final Socket from, final Socket to, final AtomicLong bytes) {
         final byte[] buffer = new byte[1 << 16];
-        try (from; to) {
+        try (from;
+                to) {
             to.setTcpNoDelay(true);
-            for (int length = from.getInputStream().read(buffer); length > 0; length = from.getInputStream().read(buffer)) {
+            for (int length = from.getInputStream().read(buffer);
+                    length > 0;
+                    length = from.getInputStream().read(buffer)) {
                 bytes.addAndGet(length);
                 to.getOutputStream().write(buffer, 0, length);
             }
