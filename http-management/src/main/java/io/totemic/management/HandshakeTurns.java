@@ -69,7 +69,7 @@ final class HandshakeTurns {
     /** The turn ends when {@code answered} completes, which happens by itself after a while. */
     private CompletionStage<Void> awaitTurn(final CompletableFuture<Void> answered) {
         final CompletableFuture<Boolean> hasTurn = take();
-        final Cancellable patience = after(WAIT_MAX, () -> giveUp(hasTurn));
+        final Cancellable patience = after(WAIT_MAX, () -> hasTurn.complete(false));
         return hasTurn.thenAccept(isGiven -> {
             patience.cancel();
             if (isGiven) {
@@ -77,7 +77,7 @@ final class HandshakeTurns {
                 final var unused = answered.thenRunAsync(
                         () -> {
                             limit.cancel();
-                            next().ifPresent(turn -> turn.complete(true));
+                            passOn();
                         },
                         system.executionContext());
             }
@@ -99,13 +99,11 @@ final class HandshakeTurns {
         return turn;
     }
 
-    private void giveUp(final CompletableFuture<Boolean> turn) {
-        final boolean wasWaiting;
-        synchronized (this) {
-            wasWaiting = waiting.remove(turn);
-        }
-        if (wasWaiting) {
-            turn.complete(false);
+    /** Those that have stopped waiting are passed over. */
+    private void passOn() {
+        Optional<CompletableFuture<Boolean>> turn = next();
+        while (turn.isPresent() && !turn.get().complete(true)) {
+            turn = next();
         }
     }
 

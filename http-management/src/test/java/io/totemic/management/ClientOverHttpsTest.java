@@ -247,7 +247,7 @@ final class ClientOverHttpsTest {
         final List<Socket> stalled = new ArrayList<>();
         try {
             while (stalled.size() < 50) {
-                stalled.add(0, new Socket("127.0.0.1", port));
+                stalled.add(0, new Socket(InetAddress.getLoopbackAddress(), port));
                 stalled.get(0).getOutputStream().write(new byte[] {22, 3, 3});
             }
 

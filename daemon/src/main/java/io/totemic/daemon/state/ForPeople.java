@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Turns the items of lists into what a table shows: nodes by their names, sizes with their limits, times. */
 final class ForPeople {
@@ -70,8 +71,7 @@ final class ForPeople {
 
     private static String spanOf(final JsonNode ms) {
         return ms.isNumber()
-                ? Duration.ofMillis(ms.asLong())
-                        .withNanos(0)
+                ? Duration.ofSeconds(TimeUnit.MILLISECONDS.toSeconds(ms.asLong()))
                         .toString()
                         .substring(2)
                         .toLowerCase(Locale.ROOT)

@@ -421,7 +421,7 @@ public final class MapState implements MapContent, Timed {
 
     /** Removes the entries that belong to replicas other than these, and all claims. */
     public MapState retain(final SortedSet<GroupMember> stayed, final Place place) {
-        return with(notes.withoutClaims()).ownedOnlyBy(stayed::contains, place);
+        return with(notes.withoutClaims()).ownedOnlyBy(owner -> stayed.contains(owner), place);
     }
 
     /** Removes the entries that belong to this guest. */

@@ -36,7 +36,7 @@ sealed interface GuestCommand {
     /** No host gives the guest a lease any more, so it ends after its timeout. */
     record Revoke(long key) implements GuestCommand {}
 
-    /** The command of the state machine comes from this guest. {@link GuestCall} explains the numbers. */
+    /** The command of the state machine comes from this guest. {@code GuestCall} explains the numbers. */
     record Send(long key, long epoch, long number, long after, long answeredBelow) implements GuestCommand {}
 
     /** Why a {@link Send} has changed nothing. */

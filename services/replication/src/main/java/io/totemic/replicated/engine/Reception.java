@@ -14,10 +14,12 @@ import io.totemic.spi.GuestRequest;
 import io.totemic.spi.GuestView;
 import io.totemic.spi.Visit;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -44,6 +46,9 @@ public final class Reception<S, C, R> {
 
     private static final Duration TICK = Duration.ofMillis(200);
 
+    /** How long a state must serve before it can be sure that no other node is attaching a guest. */
+    private static final Duration ATTACHED_WITHIN = Duration.ofSeconds(2);
+
     /** A visit, and what was sent for it. */
     private static final class Stay {
         private final Visit visit;
@@ -62,6 +67,9 @@ public final class Reception<S, C, R> {
     private final ReplicaClient<S, C, R> replica;
     private final Map<Long, Stay> stays = new LinkedHashMap<>();
     private final Map<Long, Vacancy> vacancies = new LinkedHashMap<>();
+    /** The epochs of the guests whose visits have run out here, until their end is applied. */
+    private final Map<Long, Long> overdue = new HashMap<>();
+
     private final Set<Long> ending = new HashSet<>();
     private BooleanSupplier isInForce = () -> true;
     private Consumer<Visit> onChanged = visit -> {};
@@ -122,6 +130,7 @@ public final class Reception<S, C, R> {
             review(known);
         } else if (!visit.standing().isFinal()) {
             Optional.ofNullable(known).ifPresent(this::drop);
+            overdue.remove(key);
             stays.put(key, new Stay(visit));
             review(stays.get(key));
         } else if (visit.ending().equals(Optional.of(Visit.Ending.RUN_OUT))) {
@@ -226,14 +235,22 @@ public final class Reception<S, C, R> {
         tickSoon();
     }
 
-    /**
-     * A state that does not serve may be about to hear from the next host, so there the guest gets its whole timeout.
-     */
+    /** A state that does not serve may be about to hear from the next host, so there the guest gets a little more. */
     private void endIfLast(final Visit visit) {
         final Guest guest = guests.byKey().get(visit.identity().key());
-        if (isServing && guest != null && guest.epoch() == visit.identity().epoch()) {
+        if (guest == null || guest.epoch() != visit.identity().epoch()) {
+            return;
+        }
+        overdue.put(guest.key(), guest.epoch());
+        if (isServing) {
             end(guest.key(), guest.since());
         }
+    }
+
+    private Duration timeoutOf(final Guest guest) {
+        return Objects.equals(overdue.get(guest.key()), guest.epoch())
+                ? ATTACHED_WITHIN
+                : guest.identity().timeout();
     }
 
     private void end(final long key, final Place since) {
@@ -263,13 +280,13 @@ public final class Reception<S, C, R> {
                 final long ticks =
                         last == null || !last.since.equals(guest.since()) ? 0 : last.ticks + (isCounted ? 1 : 0);
                 vacancies.put(guest.key(), new Vacancy(guest.since(), ticks));
-                if (isCounted
-                        && TICK.multipliedBy(ticks).compareTo(guest.identity().timeout()) >= 0) {
+                if (isCounted && TICK.multipliedBy(ticks).compareTo(timeoutOf(guest)) >= 0) {
                     RareBranch.UNATTENDED_GUEST_ENDS.reach();
                     end(guest.key(), guest.since());
                 }
             }
         }
+        overdue.keySet().retainAll(vacancies.keySet());
         if (isServing && (!vacancies.isEmpty() || stays.values().stream().anyMatch(stay -> !stay.visit.isHosted()))) {
             tickSoon();
         }

@@ -20,6 +20,7 @@ import io.totemic.map.SharedMap;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.queue.Job;
 import io.totemic.queue.JobCounts;
 import io.totemic.queue.Redelivery;
@@ -553,5 +554,26 @@ final class LastingSessionTest {
         cluster.runFor(A_WHILE);
 
         assertThat(tokens).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    /** Found by seed 146271325049 of the application: a session that ran out between two rings got a second timeout. */
+    @SimulatedTest(
+            seeds = 4,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldEndASessionSoonThatRunsOutWhileTheRingChanges(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1);
+        await(request(client));
+        final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+        client.kill();
+        cluster.runFor(Duration.ofMillis(9_500));
+
+        for (int change = 0; change < 100; change++) {
+            final RingId ring = cluster.view(1).ringId();
+            NodeServices.of(cluster.totemic(1)).renewRing(ring, ring.seq() + 1);
+            cluster.runFor(STEP);
+        }
+
+        cluster.await(successor, Duration.ofSeconds(4));
     }
 }
