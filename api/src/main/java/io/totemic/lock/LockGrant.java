@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.Place;
+import java.util.Optional;
 import java.util.concurrent.Future;
 
 /** A lock that was granted, on a node or to a client. Safe from any thread. */
@@ -43,4 +44,9 @@ public interface LockGrant {
 
     /** Sets what runs after each change, and must only pass the news on. */
     void onChange(Runnable action);
+
+    /** Why the lock was last suspended or lost; empty if that is not known. */
+    default Optional<String> trouble() {
+        return Optional.empty();
+    }
 }

@@ -9,8 +9,7 @@ public final class LockLostException extends IllegalMonitorStateException {
     private static final long serialVersionUID = 1L;
 
     LockLostException(final LockGrant held) {
-        super("lock " + held.key() + " with token " + held.token()
-                + " may have passed to others: its node has lost the ring or quorum, or is leaving or closed,"
-                + " or a client has lost its node");
+        super("lock " + held.key() + " with token " + held.token() + " may have passed to others: "
+                + held.trouble().orElse("its node has lost the ring or quorum, or is leaving or closed"));
     }
 }

@@ -381,7 +381,9 @@ final class HttpTransport extends RealTimeTransport {
             }
             // What has broken this connection has probably broken the others too.
             line.closeIdle();
-            return new Failed(Failure.UNKNOWN, "the connection has failed: " + e + hintFor(line.server.url));
+            return new Failed(
+                    Failure.UNKNOWN,
+                    "the connection has failed: " + e + (line.node == 0 ? hintFor(line.server.url) : ""));
         } finally {
             sending.abort();
         }

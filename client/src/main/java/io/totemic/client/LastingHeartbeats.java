@@ -228,13 +228,15 @@ final class LastingHeartbeats implements Heartbeats {
     }
 
     private void onResumed(final Search.Found at, final Answer.SessionOpened opened, final String why) {
-        if (!at.line().equals(session.line)) {
+        if (opened.node() != session.node) {
             Loop.LOG.info(
                     "Moved from node {} to node {} at {}: {}",
                     session.node,
                     opened.node(),
                     loop.transport.servers().get(at.server()),
                     why);
+        }
+        if (!at.line().equals(session.line)) {
             session.line.abandon();
         }
         endSearch();

@@ -100,8 +100,8 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         locks.onLeaseOver(untilNs);
     }
 
-    /** Why the lock was last suspended or lost; empty if it never was. */
-    Optional<String> trouble() {
+    @Override
+    public Optional<String> trouble() {
         return Optional.ofNullable(trouble);
     }
 

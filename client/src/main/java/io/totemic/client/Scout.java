@@ -116,14 +116,28 @@ final class Scout {
                         .toList();
                 final Predicate<Answer.Checked> isBetter = there -> lacking.containsAll(lackingOn(there))
                         && !lackingOn(there).containsAll(lacking);
-                tryEach(
-                        others,
-                        states,
-                        isBetter,
-                        "it does not serve " + lacking.iterator().next(),
-                        () -> isLooking = false);
+                tryEach(others, states, isBetter, found -> moveIfStillLacking(found, lacking), () -> isLooking = false);
             }
         });
+    }
+
+    /** After a change of the ring, the other node often serves only because it was asked later. */
+    private void moveIfStillLacking(final Search.Found better, final Set<StateName> lacking) {
+        final long own = turn;
+        final var unused = new Exchange(
+                loop, session.line, List.of(new Call.CheckStates(List.copyOf(lacking))), Attachment.GRACE, response -> {
+                    if (turn != own) {
+                        better.line().abandon();
+                    } else if (Attachment.answerOf(response) instanceof Answer.Checked here
+                            && lackingOn(here).isEmpty()) {
+                        better.line().abandon();
+                        isLooking = false;
+                    } else {
+                        onFound.accept(
+                                better,
+                                "it does not serve " + lacking.iterator().next());
+                    }
+                });
     }
 
     private static Set<StateName> lackingOn(final Answer.Checked node) {
@@ -148,7 +162,7 @@ final class Scout {
                     servers,
                     session.states(),
                     there -> isHome(0, there.node()) && lackingOn(there).isEmpty(),
-                    "its first node is back",
+                    found -> onFound.accept(found, "its first node is back"),
                     () -> {});
         });
     }
@@ -161,7 +175,7 @@ final class Scout {
             final List<Integer> servers,
             final List<StateName> states,
             final Predicate<Answer.Checked> isBetter,
-            final String why,
+            final Consumer<Search.Found> onBetter,
             final Runnable onNone) {
         if (servers.isEmpty()) {
             onNone.run();
@@ -172,10 +186,10 @@ final class Scout {
             if (there.filter(node -> node.node() != session.node && isBetter.test(node))
                     .isPresent()) {
                 line.pinTo(there.get().node());
-                onFound.accept(new Search.Found(servers.get(0), line), why);
+                onBetter.accept(new Search.Found(servers.get(0), line));
             } else {
                 line.abandon();
-                tryEach(servers.subList(1, servers.size()), states, isBetter, why, onNone);
+                tryEach(servers.subList(1, servers.size()), states, isBetter, onBetter, onNone);
             }
         });
     }

@@ -46,6 +46,11 @@ record Guest(
         return !isOrphan && host.equals(replica) && epoch() == inEpoch;
     }
 
+    /** Each epoch belongs to one node, or two nodes could each give leases and release what the other has leased. */
+    boolean admits(final GroupMember replica, final long inEpoch) {
+        return inEpoch > epoch() || (inEpoch == epoch() && host.node().equals(replica.node()));
+    }
+
     GuestView view() {
         return new GuestView(key(), identity.name(), identity.timeout(), host.node(), isOrphan, isRevoked, 0);
     }

@@ -13,7 +13,7 @@ sealed interface GuestCommand {
     long key();
 
     /**
-     * Makes the sender the host, unless the guest has a greater epoch or is revoked.
+     * Makes the sender the host, unless the guest is revoked, or has a greater epoch, or this one on another node.
      *
      * @param mayCreate whether a session that is no guest yet becomes one
      * @param answeredBelow the answers to writes with smaller numbers are forgotten

@@ -25,9 +25,9 @@ import org.pcollections.TreePMap;
  * <pre>
  * guest      event                               next
  * (none)     attach that may create              hosted
- * hosted     attach with a greater epoch         hosted by the sender
+ * any        attach with a greater epoch         hosted by the sender
  * hosted     round in which its host is lost     orphan
- * orphan     attach with at least its epoch      hosted by the sender
+ * orphan     attach by its node, in its epoch    hosted by the sender
  * any        revoke                              the same, but no attach or command counts any more
  * any        end at its place, or by its client  (none)
  * any        round with an older build           (none)
@@ -94,7 +94,7 @@ record Guests<R>(TreePMap<Long, Guest> byKey, TreePMap<Long, Ledger<R>> ledgers,
         if (known == null) {
             return attach.mayCreate() && byKey.size() < GUESTS_MAX ? admit(identity, sender, place) : this;
         }
-        if (known.isRevoked() || known.epoch() > identity.epoch()) {
+        if (known.isRevoked() || !known.admits(sender, identity.epoch())) {
             return this;
         }
         final Guests<R> hosted = known.isHostedBy(sender, identity.epoch())

@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.engine;
 
+import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  * visit     guest in the state                        standing     command
  * lasts     hosted here in its epoch                  HOSTED
  * lasts     orphan, earlier epoch, or not made yet    ATTACHING    attach
- * lasts     later epoch                               DISPLACED
+ * lasts     later epoch, or the same on another node  DISPLACED
  * lasts     revoked                                   REVOKED
  * lasts     gone, or not made by the attach           ABSENT
  * run out   in its epoch                              DISPLACED    end at its place
@@ -61,10 +62,11 @@ public final class Reception<S, C, R> {
         }
     }
 
-    /** For how many ticks a guest has been without a visit, since this place. */
-    private record Vacancy(Place since, long ticks) {}
+    /** For how long a guest has been without a visit, since this place. */
+    private record Vacancy(Place since, long ns) {}
 
     private final ReplicaClient<S, C, R> replica;
+    private final SchedulerClock clock;
     private final Map<Long, Stay> stays = new LinkedHashMap<>();
     private final Map<Long, Vacancy> vacancies = new LinkedHashMap<>();
     /** The epochs of the guests whose visits have run out here, until their end is applied. */
@@ -79,12 +81,14 @@ public final class Reception<S, C, R> {
     private boolean isSupported;
     private boolean isTickDue;
     private boolean wasInForce;
+    private long tickedAtNs;
 
     /** What all visits are told; empty while the replica lasts. */
     private Optional<Visit.Standing> end = Optional.empty();
 
-    Reception(final ReplicaClient<S, C, R> replica) {
+    Reception(final ReplicaClient<S, C, R> replica, final SchedulerClock clock) {
         this.replica = replica;
+        this.clock = clock;
     }
 
     /** The time of an unattended guest runs only while this holds, and the replica serves. */
@@ -208,7 +212,7 @@ public final class Reception<S, C, R> {
         if (guest.isRevoked()) {
             return Visit.Standing.REVOKED;
         }
-        if (guest.epoch() > epoch) {
+        if (!guest.admits(self, epoch)) {
             return Visit.Standing.DISPLACED;
         }
         return guest.isHostedBy(self, epoch) ? Visit.Standing.HOSTED : Visit.Standing.ATTACHING;
@@ -266,21 +270,23 @@ public final class Reception<S, C, R> {
         }
     }
 
-    /** A tick that comes late counts no more than any other, so a pause of this node ends nobody. */
+    /** A tick that comes late counts for two at most, so a pause of this node ends nobody. */
     void onDue() {
         isTickDue = false;
         List.copyOf(stays.values()).forEach(this::review);
         final boolean isCounted = wasInForce && isServing && isInForce.getAsBoolean();
         wasInForce = isServing && isInForce.getAsBoolean();
+        final long nowNs = clock.nowNs();
+        final long countedNs = isCounted ? Math.min(nowNs - tickedAtNs, 2 * TICK.toNanos()) : 0;
+        tickedAtNs = nowNs;
         final Map<Long, Vacancy> before = Map.copyOf(vacancies);
         vacancies.clear();
         for (final Guest guest : guests.byKey().values()) {
             if (guest.isOrphan() || (guest.host().equals(self) && !isVisited(guest))) {
                 final Vacancy last = before.get(guest.key());
-                final long ticks =
-                        last == null || !last.since.equals(guest.since()) ? 0 : last.ticks + (isCounted ? 1 : 0);
-                vacancies.put(guest.key(), new Vacancy(guest.since(), ticks));
-                if (isCounted && TICK.multipliedBy(ticks).compareTo(timeoutOf(guest)) >= 0) {
+                final long ns = last == null || !last.since.equals(guest.since()) ? 0 : last.ns + countedNs;
+                vacancies.put(guest.key(), new Vacancy(guest.since(), ns));
+                if (isCounted && ns >= timeoutOf(guest).toNanos()) {
                     RareBranch.UNATTENDED_GUEST_ENDS.reach();
                     end(guest.key(), guest.since());
                 }

@@ -106,7 +106,7 @@ public final class ReplicaClient<S, C, R> {
     private final Patience<?> patience;
     private final TickTimer<S, C, R> ticks;
     private final Closing closing;
-    private final Reception<S, C, R> reception = new Reception<>(this);
+    private final Reception<S, C, R> reception;
     private final SendCredit credit;
     private final TreeMap<Long, PendingCommand<S, C, R>> calls = new TreeMap<>();
     /** The credit of calls that were given up in flight, which returns with their answers. */
@@ -161,6 +161,7 @@ public final class ReplicaClient<S, C, R> {
         context.watch(replica);
         patience = new Patience<>(
                 timers, type.timeout(), due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
+        reception = new Reception<>(this, SchedulerClock.of(context.getSystem()));
         ticks = new TickTimer<>(SchedulerClock.of(context.getSystem()), this, type.machine());
         closing = new Closing(this, type.timeout(), () -> services.registry().onClosing(self.path()));
         if (lacksName()) {

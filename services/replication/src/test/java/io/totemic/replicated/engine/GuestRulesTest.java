@@ -97,6 +97,15 @@ final class GuestRulesTest {
     }
 
     @Test
+    void shouldLetNoSecondNodeAttachInTheSameEpoch() {
+        attach(FIRST, 1);
+
+        attach(SECOND, 1);
+
+        assertThat(state.guests().byKey().get(KEY).host()).isEqualTo(FIRST);
+    }
+
+    @Test
     void shouldKeepTheOrderOfABatch() {
         attach(FIRST, 1);
 
