@@ -65,6 +65,24 @@ record Evidence(
         return found.isEmpty() ? causeOfMissingData() : found;
     }
 
+    /**
+     * The same for a node that has just missed data itself. A witness that has banned the sender was only the first to
+     * notice the loss, and must not be taken for one end of a broken path.
+     */
+    SortedMap<NodeId, Symptom> suspectedAfterLoss() {
+        final NodeSet candidates = witnesses().and(ring.candidates());
+        final NodeSet banned = NodeSet.copyOf(candidates.asList().stream()
+                .filter(node -> candidates.asList().stream()
+                        .anyMatch(witness -> reports.get(witness).get(node) == Symptom.DATA_LOST))
+                .toList());
+        if (banned.size() != 1 || !canSpare(banned)) {
+            return suspected();
+        }
+        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
+        banned.forEach(node -> found.put(node, Symptom.DATA_LOST));
+        return found;
+    }
+
     /** The suspects, or else the nodes that miss a message, unless most nodes do. May include this node. */
     SortedMap<NodeId, Symptom> likelyCauses() {
         final SortedMap<NodeId, Symptom> found = suspected();

@@ -158,6 +158,12 @@ class SickHistoryTest {
         assertThat(violationsOf(920060036493L, 1)).isEmpty();
     }
 
+    /** A healthy member banned the sender of lost data, and a restarted node took that for a broken link. */
+    @Test
+    void shouldNotBlameTheFirstNodeThatBansTheSenderOfLostData() {
+        assertThat(violationsOf(6830116759L, 1)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
