@@ -82,6 +82,10 @@ final class Residents {
                 .orElseThrow();
         lock.whenLost().thenRun(() -> lose("its lock, because " + lock.trouble().orElse("")));
         inheritance = heir.totemic().acquire(NAME, Mode.EXCLUSIVE, null).toCompletableFuture();
+        // The calls of a client are made in order, so the heir is in line when this one is answered.
+        stage.resultOf(heir.totemic().acquire(NAME + " of the heir", Mode.EXCLUSIVE, null))
+                .orElseThrow()
+                .close();
         // Only keepers hold every state, and a state that no other node has cannot outlive the client's node.
         if (stage.setup().hasOnlyKeepers()) {
             final String name = NAME + " " + stage.now().toMillis();

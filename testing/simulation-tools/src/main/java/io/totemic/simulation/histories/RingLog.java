@@ -23,6 +23,7 @@ final class RingLog {
     private record Quorate(long seq, NodeSet members, long knowing) {}
 
     private final int nodes;
+    private int expectedVotes;
     private final Predicate<NodeId> isKnowing;
     private final Map<RingId, Quorate> quorate = new HashMap<>();
     private final Map<NodeId, NodeSet> lastMembers = new HashMap<>();
@@ -59,7 +60,13 @@ final class RingLog {
             apart.add(node);
         }
         if (changed.verdict().isQuorate()) {
-            final long knowing = members.asList().stream().filter(isKnowing).count();
+            // Replicas that were apart prove their state by votes, and the votes of another count prove nothing.
+            final boolean isRecounted = expectedVotes != changed.verdict().expectedVotes()
+                    && members.asList().stream().anyMatch(apart::contains);
+            expectedVotes = changed.verdict().expectedVotes();
+            final long knowing = isRecounted
+                    ? 0
+                    : members.asList().stream().filter(isKnowing).count();
             quorate.putIfAbsent(changed.ringId(), new Quorate(changed.ringId().seq(), members, knowing));
             if (apart.remove(node)) {
                 merged.add(changed.ringId());
