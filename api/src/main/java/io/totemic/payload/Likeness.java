@@ -113,6 +113,16 @@ public final class Likeness {
             return compareInOrder(Arrays.asList(one), Arrays.asList(other));
         }
         final Class<?> type = written.getClass();
+        if (Libraries.HAS_SCALA && type.getName().startsWith("scala.")) {
+            final Object content = ScalaContainers.contentOf(written);
+            final Object readContent = ScalaContainers.contentOf(read);
+            if (content != null && readContent != null) {
+                final String difference = compare(content, readContent);
+                return difference == null || difference.endsWith(ScalaContainers.REMEDY)
+                        ? difference
+                        : difference + ScalaContainers.REMEDY;
+            }
+        }
         final boolean isSameClass = type.equals(read.getClass());
         if (isOpaque(type) || written instanceof Enum<?>) {
             // AtomicLong, StringBuilder and Pattern have no equals.

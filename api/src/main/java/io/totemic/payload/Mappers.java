@@ -91,6 +91,7 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
             context.addBeanSerializerModifier(new StateOnly());
             context.addValueInstantiators(new BlankInstances());
             context.addBeanDeserializerModifier(new Constants());
+            context.addBeanDeserializerModifier(new KotlinDefaults());
             context.appendAnnotationIntrospector(new ComponentsOnly());
         }
     }

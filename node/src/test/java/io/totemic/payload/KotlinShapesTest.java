@@ -9,11 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
+import io.totemic.UnreadableMessageException;
 import io.totemic.UnsendableMessageException;
 import io.totemic.payload.KeySamples.Box;
 import io.totemic.payload.KeySamples.Idle;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,51 @@ final class KotlinShapesTest {
         }
     }
 
+    /** The compiler of Kotlin names this class in the constructor that it adds for default values. */
+    static final class DefaultConstructorMarker {}
+
+    record Before(String name) {}
+
+    /** {@code data class After(val name: String, val tags: List<String> = emptyList(), val retries: Int = 3)} */
+    static final class After {
+        private final String name;
+        private final List<String> tags;
+        private final int retries;
+
+        After(final String name, final List<String> tags, final int retries) {
+            this.name = Objects.requireNonNull(name);
+            this.tags = Objects.requireNonNull(tags);
+            this.retries = retries;
+        }
+
+        After(
+                final String name,
+                final List<String> tags,
+                final int retries,
+                final int mask,
+                final DefaultConstructorMarker marker) {
+            this(name, (mask & 2) == 0 ? tags : List.of(), (mask & 4) == 0 ? retries : 3);
+        }
+
+        String component1() {
+            return name;
+        }
+
+        List<String> component2() {
+            return tags;
+        }
+
+        int component3() {
+            return retries;
+        }
+
+        static After copy$default(final After original) {
+            return original;
+        }
+    }
+
+    record Nameless(int retries) {}
+
     static final class Folder {
         final List<Folder> links = new ArrayList<>();
     }
@@ -110,5 +157,23 @@ final class KotlinShapesTest {
         final Folder folder = new Folder();
         folder.links.add(folder);
         assertRefused(Folder.class, folder, "Folder.links refers back");
+    }
+
+    @Test
+    void shouldGiveANewFieldItsDefaultOrRefuseTheOldValue() {
+        final PayloadCodec<After> codec = new SerializedPayloads<>(SYSTEM, PayloadType.of(After.class));
+
+        final After read =
+                codec.decode(PlainPayloads.codecOf(PayloadType.of(Before.class)).encode(new Before("a")));
+        assertThat(List.of(read.component1(), read.component2(), read.component3()))
+                .containsExactly("a", List.of(), 3);
+        assertThat(codec.decode(codec.encode(new After("a", List.of("b"), 0))).component3())
+                .isZero();
+
+        final byte[] nameless =
+                PlainPayloads.codecOf(PayloadType.of(Nameless.class)).encode(new Nameless(1));
+        assertThatThrownBy(() -> codec.decode(nameless))
+                .isInstanceOf(UnreadableMessageException.class)
+                .hasMessageContainingAll("written without [name, tags]", "default value");
     }
 }
