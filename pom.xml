@@ -107,7 +107,6 @@
     <logback.version>1.5.38</logback.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <picocli.version>4.7.7</picocli.version>
-    <cron-utils.version>9.2.1</cron-utils.version>
     <pcollections.version>5.0.0</pcollections.version>
     <!-- at least what Pekko was built with, see requireUpperBoundDeps -->
     <jackson.version>2.21.10</jackson.version>
@@ -231,7 +230,6 @@
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <!-- MIT -->
-      <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>${cron-utils.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <!-- EPL-1.0 or LGPL-2.1 -->
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>

@@ -174,3 +174,43 @@ tests:
             exp_annotations:
               summary: "b would not come back from a restart as it runs now: cut-off"
               description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
+
+  - name: work stops, and two nodes report it
+    interval: 15s
+    input_series:
+      - {series: 'totemic_queue_jobs{job="t", instance="a", group="q", state="dead"}', values: "0x8 7x40"}
+      - {series: 'totemic_queue_jobs{job="t", instance="b", group="q", state="dead"}', values: "0x8 7x40"}
+      - {series: 'totemic_queue_jobs{job="t", instance="a", group="q", state="ready"}', values: "9x48"}
+      - {series: 'totemic_queue_unattended_jobs{job="t", instance="a", group="q"}', values: "9x4 0x4 9x40"}
+      - {series: 'totemic_queue_late_schedules{job="t", instance="a", group="q"}', values: "0x8 1x40"}
+      - {series: 'totemic_role_workloads{job="t", instance="a", group="r", state="vacant"}', values: "2x2 0x5 2x40"}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: TotemicDeadJobs}
+      - {eval_time: 6m, alertname: TotemicQueueWithoutConsumer}
+      - {eval_time: 3m, alertname: TotemicRoleVacant}
+      - eval_time: 3m
+        alertname: TotemicDeadJobs
+        exp_alerts:
+          - exp_labels: {severity: warning, job: t, group: q}
+            exp_annotations:
+              summary: "q has 7 dead jobs"
+              description: "totemic data jobs QUEUE --dead shows their errors. Retry or cancel them."
+      - eval_time: 9m
+        alertname: TotemicQueueWithoutConsumer
+        exp_alerts:
+          - exp_labels: {severity: warning, job: t, group: q}
+            exp_annotations: {summary: "q has 9 ready jobs and no consumer"}
+      - eval_time: 9m
+        alertname: TotemicScheduleLate
+        exp_alerts:
+          - exp_labels: {severity: warning, job: t, group: q}
+            exp_annotations:
+              summary: "A repeated job of q has not begun when it was due"
+              description: "The log of each node names the job. It lacks a consumer with a free slot, or clocks are wrong."
+      - eval_time: 9m
+        alertname: TotemicRoleVacant
+        exp_alerts:
+          - exp_labels: {severity: warning, job: t, group: r}
+            exp_annotations:
+              summary: "No node is active for 2 workloads of r"
+              description: "totemic data roles lists them. The logs of the nodes show listeners that have failed."

@@ -140,6 +140,37 @@ groups:
           summary: "{{ $labels.instance }} refuses clients, or makes them wait"
           description: "The log of the node says what the budget for clients had no room for."
 
+      # Each node reports the same figures of a queue. These alerts leave out the instance, so that each fires once.
+      - alert: TotemicDeadJobs
+        expr: max by (job, namespace, group) (totemic_queue_jobs{state="dead"}) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.group }} has {{ $value }} dead jobs"
+          description: "totemic data jobs QUEUE --dead shows their errors. Retry or cancel them."
+
+      - alert: TotemicQueueWithoutConsumer
+        expr: max by (job, namespace, group) (totemic_queue_unattended_jobs) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.group }} has {{ $value }} ready jobs and no consumer"
+
+      - alert: TotemicScheduleLate
+        expr: max by (job, namespace, group) (totemic_queue_late_schedules) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A repeated job of {{ $labels.group }} has not begun when it was due"
+          description: "The log of each node names the job. It lacks a consumer with a free slot, or clocks are wrong."
+
+      - alert: TotemicRoleVacant
+        expr: max by (job, namespace, group) (totemic_role_workloads{state="vacant"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "No node is active for {{ $value }} workloads of {{ $labels.group }}"
+          description: "totemic data roles lists them. The logs of the nodes show listeners that have failed."
+
       - alert: TotemicNoLastWill
         expr: totemic_last_will == 0
         for: 5m

@@ -19,9 +19,6 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-replication</artifactId></dependency>
-    <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId></dependency>
-    <!-- Named here, so that in an application it is nearer than the older one of cron-utils. -->
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Not used here. A project that names only this artifact may rely on getting it. -->
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-maps</artifactId><scope>runtime</scope></dependency>
   </dependencies>

@@ -22,5 +22,6 @@
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -6,6 +6,7 @@ package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.config.NodeConfig;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.protocol.NodeId;
@@ -216,6 +217,9 @@ public interface TotemicNode {
 
         /** A thread for each task, for application code that blocks for long. Callers bound the number of tasks. */
         Executor handlers();
+
+        /** The consumers, listeners, elections and roles of the application on this node. */
+        Activities activities();
 
         /** The nodelist that is in force. */
         CompletionStage<List<NodeConfig>> configured();

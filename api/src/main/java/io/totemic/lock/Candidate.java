@@ -68,6 +68,11 @@ public final class Candidate {
                 .map(LockGrant::token);
     }
 
+    /** True from the grant until {@code onDeposed} has returned. */
+    public boolean holdsLock() {
+        return held != null;
+    }
+
     public void resign() {
         final LockGrant now = held;
         if (now != null && now.grant() != 0) {

@@ -6,6 +6,7 @@ package io.totemic.lock;
 
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.async.Activities;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -59,6 +60,11 @@ public final class LeaderElection implements Election, AutoCloseable {
         locks = Locks.open(totemic, Candidate.tableOf(name));
         candidate = new Candidate(this::request, totemic.services().callbacks(), listener);
         candidate.stand();
+        totemic.services().activities().add(Activities.Kind.OFFICE, this::isOver, this::closeAsync);
+    }
+
+    private boolean isOver() {
+        return isClosed() && !candidate.holdsLock();
     }
 
     /** Without a time limit, only a table that has ended refuses. */
@@ -124,7 +130,6 @@ public final class LeaderElection implements Election, AutoCloseable {
                         .findFirst()));
     }
 
-    /** Whether this was closed. */
     /**
      * The name, the token and the published value of the leader, which may be a client. Completes with nothing if
      * nobody leads, and fails with {@code NotDoneException} if this node does not know.
@@ -138,6 +143,7 @@ public final class LeaderElection implements Election, AutoCloseable {
         candidate.publish(value);
     }
 
+    /** Whether this was closed. */
     @Override
     public boolean isClosed() {
         return locks.isClosed();

@@ -7,6 +7,7 @@ package io.totemic.map;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.List;
@@ -134,8 +135,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
 
     private final MapEngine.LocalStore<K, V> store;
 
-    private ReplicatedMap(final MapEngine.LocalStore<K, V> store) {
-        super(store);
+    private ReplicatedMap(final MapEngine.LocalStore<K, V> store, final Activities activities) {
+        super(store, activities);
         this.store = store;
     }
 
@@ -153,7 +154,9 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     /** The same on any node, such as one of the test kit. */
     public static <K, V> ReplicatedMap<K, V> open(
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
-        return new ReplicatedMap<>(MapEngine.get().open(totemic, name, settings.on(totemic)));
+        return new ReplicatedMap<>(
+                MapEngine.get().open(totemic, name, settings.on(totemic)),
+                totemic.services().activities());
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
@@ -168,14 +171,16 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      * ones use {@link #of(ActorRef, TotemicNode, MapSettings)}.
      */
     public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
-        return new ReplicatedMap<>(MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE));
+        return new ReplicatedMap<>(MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE), new Activities());
     }
 
     /** The same, with the node and the settings of that actor. */
     public static <K, V> ReplicatedMap<K, V> of(
             final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
         final MapEngine.Choices<K, V> choices = settings.on(node);
-        return new ReplicatedMap<>(MapEngine.get().attach(actor, node, choices.codec(), choices.timeout()));
+        return new ReplicatedMap<>(
+                MapEngine.get().attach(actor, node, choices.codec(), choices.timeout()),
+                node.services().activities());
     }
 
     /** The actor, for {@link Command}s. */

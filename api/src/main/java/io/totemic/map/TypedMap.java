@@ -5,7 +5,9 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
+import io.totemic.async.Gate;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
@@ -27,9 +29,11 @@ import java.util.function.UnaryOperator;
 public sealed class TypedMap<K, V> implements SharedMap<K, V> permits ReplicatedMap {
 
     private final MapStore<K, V> store;
+    private final Activities activities;
 
-    public TypedMap(final MapStore<K, V> store) {
+    public TypedMap(final MapStore<K, V> store, final Activities activities) {
         this.store = store;
+        this.activities = activities;
     }
 
     /** Encodes now if the codec is known, because the caller may change its objects after the call. */
@@ -163,20 +167,26 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public Subscription watch(final K key, final Consumer<Optional<Entry<V>>> listener) {
         Objects.requireNonNull(listener, "listener");
-        return store.watch(keyOf(Objects.requireNonNull(key, "key")), listener);
+        final Supplier<EncodedKey> encoded = keyOf(Objects.requireNonNull(key, "key"));
+        return listen(gate -> store.watch(encoded, entry -> gate.pass(() -> listener.accept(entry))));
     }
 
     @Override
     public Subscription watchPrefix(final K prefix, final BiConsumer<K, Optional<Entry<V>>> listener) {
         Objects.requireNonNull(listener, "listener");
-        return store.watchPrefix(prefix, listener);
+        return listen(gate -> store.watchPrefix(prefix, (key, entry) -> gate.pass(() -> listener.accept(key, entry))));
     }
 
     @Override
     public Subscription watchChanges(final K prefix, final Place since, final Consumer<Changes<K, V>> listener) {
         Objects.requireNonNull(since, "since");
         Objects.requireNonNull(listener, "listener");
-        return store.watchChanges(prefix, since, listener);
+        return listen(gate -> store.watchChanges(prefix, since, changes -> gate.pass(() -> listener.accept(changes))));
+    }
+
+    private Subscription listen(final Function<Gate, Subscription> start) {
+        final Gate gate = new Gate();
+        return activities.add(Activities.Kind.LISTENER, gate, store::isClosed, start.apply(gate));
     }
 
     @Override

@@ -6,8 +6,8 @@ package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.data.Bytes;
-import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -25,19 +25,20 @@ public record Delivery(
         int attempt,
         long dueMs,
         LongSupplier skipped,
+        String context,
         CompletableFuture<Boolean> verdict,
         Line line) {
 
     /** The way back to the queue. */
     public interface Line {
         /** Called exactly once, also after a loss, because the slot is taken until then. */
-        void end(JobClaim claim, Ending ending, String error);
+        void end(JobClaim claim, JobEnd how);
 
         CompletionStage<Boolean> extend(JobClaim claim, int seconds);
     }
 
-    public void end(final Ending ending, final String error) {
-        line.end(claim, ending, error);
+    public void end(final JobEnd how) {
+        line.end(claim, how);
     }
 
     public boolean isLost() {

@@ -30,8 +30,8 @@ public interface Job<T> {
 
     /**
      * How many occurrences after {@link #due} were missed too, and get no run of their own. If a timer of one second is
-     * due at 12:00:00 and has skipped 3, its next run is due at 12:00:04. For a cron expression, the count ends at 1
-     * 000.
+     * due at 12:00:00 and has skipped 3, its next run is due at 12:00:04. For a cron expression, the count ends at a
+     * thousand.
      */
     long skipped();
 
@@ -43,7 +43,8 @@ public interface Job<T> {
 
     /**
      * Completes if the job is cancelled, or may have gone to another consumer. The handler can stop then: its return no
-     * longer acknowledges the job. Also completes if an acknowledgement could not be confirmed.
+     * longer acknowledges the job. A handler that has not asked for this cannot have stopped early, so its late success
+     * counts unless the job has been claimed again. Also completes if an acknowledgement could not be confirmed.
      */
     CompletionStage<Void> whenLost();
 

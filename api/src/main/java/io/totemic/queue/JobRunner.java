@@ -5,18 +5,23 @@
 package io.totemic.queue;
 
 import io.totemic.PayloadCodec;
+import io.totemic.async.Activities;
+import io.totemic.async.Gate;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
-import io.totemic.replicated.Place;
-import java.time.Duration;
-import java.time.Instant;
+import io.totemic.queue.data.JobEnd;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /** Calls the handler of one consumer, and ends each delivery whatever that does. Safe from any thread. */
@@ -27,139 +32,128 @@ final class JobRunner<T> {
     /** A broken handler fails thousands of times a second, so later failures in a row are logged ever more rarely. */
     private static final int FAILURES_LOGGED = 16;
 
+    /** Causes can form a cycle. */
+    private static final int CAUSES_MAX = 16;
+
     interface Work<T> {
         CompletionStage<?> start(Job<T> job) throws Exception;
     }
 
-    private record Running<T>(Delivery delivery, T value, Executor callbacks) implements Job<T> {
-        @Override
-        public String id() {
-            return delivery.claim().id();
-        }
+    /** What all consumers of a queue in this process share. */
+    record Source<T>(
+            String queue, QueueStore store, PayloadCodec<T> codec, Executor callbacks, Activities activities) {}
 
-        @Override
-        public int attempt() {
-            return delivery.attempt();
-        }
-
-        @Override
-        public Instant due() {
-            return Instant.ofEpochMilli(delivery.dueMs());
-        }
-
-        @Override
-        public long skipped() {
-            return delivery.skipped().getAsLong();
-        }
-
-        @Override
-        public Place token() {
-            return delivery.claim().token();
-        }
-
-        @Override
-        public CompletionStage<Boolean> extend(final Duration time) {
-            final int seconds = Seconds.of(time, "the time");
-            return delivery.verdict().isDone()
-                    ? CompletableFuture.completedFuture(false)
-                    : delivery.line().extend(delivery.claim(), seconds);
-        }
-
-        @Override
-        public CompletionStage<Void> whenLost() {
-            return when(false);
-        }
-
-        @Override
-        public CompletionStage<Void> whenAcknowledged() {
-            return when(true);
-        }
-
-        private CompletionStage<Void> when(final boolean expected) {
-            final CompletableFuture<Void> told = new CompletableFuture<>();
-            final Executor thread = delivery.verdict().isDone() ? Runnable::run : callbacks;
-            final var unused = delivery.verdict().thenAccept(verdict -> {
-                if (verdict == expected) {
-                    thread.execute(() -> told.complete(null));
-                }
-            });
-            return told;
-        }
-
-        @Override
-        public String toString() {
-            return "job " + id() + ", attempt " + attempt();
-        }
-    }
-
-    private final String queue;
-    private final QueueStore store;
-    private final PayloadCodec<T> codec;
-    private final Executor callbacks;
+    private final Source<T> source;
+    private final Executor threads;
+    private final Gate gate;
     private final Work<T> work;
     private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
     private final AtomicLong failuresInRow = new AtomicLong();
-    private volatile boolean isClosed;
 
-    JobRunner(
-            final String queue,
-            final QueueStore store,
-            final PayloadCodec<T> codec,
-            final Executor callbacks,
-            final Work<T> work) {
-        this.queue = queue;
-        this.store = store;
-        this.codec = codec;
-        this.callbacks = callbacks;
+    /** By the id of a job, the end of its latest delivery. */
+    private final Map<String, CompletableFuture<Void>> ends = new ConcurrentHashMap<>();
+
+    JobRunner(final Source<T> source, final Executor threads, final Gate gate, final Work<T> work) {
+        this.source = source;
+        this.threads = threads;
+        this.gate = gate;
         this.work = work;
     }
 
-    void run(final Delivery delivery) {
-        if (isClosed || store.isClosed() || delivery.isLost()) {
-            delivery.end(Ending.RETURNED, "");
+    /** After a cut, the queue does not know that the handler of a lost claim still runs. The job waits for it here. */
+    void accept(final Delivery delivery) {
+        final CompletableFuture<Void> ended = new CompletableFuture<>();
+        final CompletableFuture<Void> earlier = ends.put(delivery.claim().id(), ended);
+        final Consumer<JobEnd> end = how -> {
+            ends.remove(delivery.claim().id(), ended);
+            delivery.end(how);
+            ended.complete(null);
+        };
+        if (earlier == null) {
+            threads.execute(() -> run(delivery, end));
+        } else {
+            final var unused = earlier.thenRunAsync(() -> run(delivery, end), threads);
+        }
+    }
+
+    private void run(final Delivery delivery, final Consumer<JobEnd> end) {
+        if (source.store.isClosed() || delivery.isLost() || !gate.enter()) {
+            end.accept(JobEnd.RETURNED);
             return;
         }
         final ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(loader);
         try {
-            decodeAndStart(delivery);
+            decodeAndStart(delivery, end.andThen(how -> gate.leave()));
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
     }
 
-    private void decodeAndStart(final Delivery delivery) {
+    private void decodeAndStart(final Delivery delivery, final Consumer<JobEnd> end) {
         final T value;
         try {
             // The replica keeps these bytes, and a handler may change an array that it is given.
-            value = codec.decode(delivery.value().content().clone());
+            value = source.codec.decode(delivery.value().content().clone());
         } catch (final Throwable unreadable) {
-            delivery.end(Ending.REJECTED, "it cannot be decoded: " + describe(unreadable));
-            log(delivery, "is dead, because it cannot be decoded", unreadable);
+            end.accept(new JobEnd(Ending.FAILED, "it cannot be decoded: " + describe(unreadable), null, true, false));
+            log(delivery, "cannot be decoded here, and is left to other consumers", unreadable);
             return;
         }
-        start(new Running<>(delivery, value, callbacks)).whenComplete((result, failure) -> onEnd(delivery, failure));
+        final RunningJob<T> job = new RunningJob<>(delivery, value, source.callbacks);
+        final JobObserver observer = source.activities.observer();
+        stageOf(() -> observer.observeRun(source.queue, job, delivery.context(), () -> stageOf(() -> work.start(job))))
+                .whenComplete((result, failure) -> {
+                    if (failure == null) {
+                        failuresInRow.set(0);
+                        end.accept(job.endOfReturn());
+                    } else {
+                        onFailure(delivery, failure, end);
+                    }
+                });
     }
 
-    private CompletionStage<?> start(final Job<T> job) {
+    private static CompletionStage<?> stageOf(final Callable<CompletionStage<?>> start) {
         try {
-            return Objects.requireNonNull(work.start(job), "the handler has returned null instead of a stage");
+            return Objects.requireNonNull(start.call(), "the handler has returned null instead of a stage");
         } catch (final Throwable thrown) {
             return CompletableFuture.failedFuture(thrown);
         }
     }
 
-    private void onEnd(final Delivery delivery, final Throwable failure) {
-        if (failure == null) {
-            failuresInRow.set(0);
-            delivery.end(Ending.DONE, "");
-            return;
-        }
+    private void onFailure(final Delivery delivery, final Throwable failure, final Consumer<JobEnd> end) {
         final Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         // While an application shuts down, its handlers fail for reasons that are no fault of the job.
-        delivery.end(store.isClosed() ? Ending.RETURNED : Ending.FAILED, describe(cause));
-        log(delivery, "has failed in attempt " + delivery.attempt(), cause);
+        final boolean isForgiven = source.store.isClosed() || source.activities.isStopping();
+        final JobEnd how = verdictIn(cause)
+                .orElseGet(() -> JobEnd.of(isForgiven ? Ending.RETURNED : Ending.FAILED, describe(cause)));
+        end.accept(how);
+        log(
+                delivery,
+                how.ending() == Ending.RETURNED
+                        ? "has failed during the shutdown, which costs it no attempt"
+                        : "has failed in attempt " + delivery.attempt(),
+                cause);
+    }
+
+    /** What the handler has said about a next attempt. Proxies and futures wrap its exception. */
+    private static Optional<JobEnd> verdictIn(final Throwable failure) {
+        try {
+            Throwable each = failure;
+            for (int depth = 0; each != null && depth < CAUSES_MAX; depth++, each = each.getCause()) {
+                if (each instanceof DoNotRetryException) {
+                    return Optional.of(JobEnd.of(Ending.REJECTED, describe(each)));
+                }
+                if (each instanceof RetryAfterException later) {
+                    final int seconds = Math.toIntExact(later.time().toSeconds());
+                    return Optional.of(new JobEnd(Ending.FAILED, describe(each), seconds, false, false));
+                }
+            }
+            return Optional.empty();
+        } catch (final RuntimeException ofGetCause) {
+            return Optional.empty();
+        }
     }
 
     /** The message of an exception is code of the application too. */
@@ -176,15 +170,11 @@ final class JobRunner<T> {
         if (count <= FAILURES_LOGGED || Long.bitCount(count) == 1) {
             QUEUE.warn(
                     "Queue {}: job {} {} (failure {} in a row)",
-                    queue,
+                    source.queue,
                     Shown.text(delivery.claim().id()),
                     what,
                     count,
                     cause);
         }
-    }
-
-    void close() {
-        isClosed = true;
     }
 }

@@ -7,13 +7,12 @@ package io.totemic.queue;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
-import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -28,23 +27,34 @@ public interface QueueStore {
     /** How long running handlers may take when their queue is closed. */
     Duration CLOSED_WITHIN = Duration.ofSeconds(3);
 
-    record Dead(String id, Bytes value, int attempts, String error) {}
+    /** The last two fields are null if they are not known. */
+    record Dead(String id, Bytes value, int attempts, String error, DeadJob.Cause cause, Long diedMs) {}
 
-    /** The counts, and a page of the dead jobs. */
-    record Survey(JobCounts counts, List<Dead> dead) {}
+    /** {@code nextMs} is null if the node cannot follow the schedule. */
+    record Repeated(String id, String schedule, Long nextMs) {}
 
-    /** Empty if nothing was changed. */
-    CompletionStage<Optional<Place>> put(NewJob job);
+    /** The counts, a page of the dead jobs, and one of the repeated jobs. */
+    record Survey(JobCounts counts, List<Dead> dead, List<Repeated> repeated) {}
+
+    /**
+     * What a put has done.
+     *
+     * @param place null if nothing was changed
+     * @param found null if the id was taken, and a node of an earlier build keeps the queue from saying by what
+     */
+    record Placed(Place place, Submission found) {}
+
+    CompletionStage<Placed> put(NewJob job);
 
     CompletionStage<Boolean> cancel(String id);
 
     CompletionStage<Boolean> retry(String id);
 
-    /** With the dead jobs after this id, or with none if it is null. */
-    CompletionStage<Survey> survey(String deadAfter);
+    /** With the dead and the repeated jobs after these ids. An id that is null asks for none. */
+    CompletionStage<Survey> survey(String deadAfter, String repeatedAfter);
 
     /** The receiver must only pass each delivery on, and have it ended once. */
-    Subscription consume(int slots, RetryPolicy policy, Consumer<Delivery> receiver);
+    Subscription consume(int slots, ConsumerTerms terms, Consumer<Delivery> receiver);
 
     CompletionStage<?> destroy();
 

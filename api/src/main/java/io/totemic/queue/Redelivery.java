@@ -13,6 +13,9 @@ public final class Redelivery {
     /** 30 s for a job, five attempts, and a back-off that doubles from 1 s to at most a minute. */
     public static final Redelivery DEFAULT = new Redelivery(RetryPolicy.DEFAULT);
 
+    /** Like {@link #DEFAULT}, but a handler may take as long as it needs; see {@link #withRenewal()}. */
+    public static final Redelivery RENEWING = DEFAULT.withRenewal();
+
     final RetryPolicy policy;
 
     private Redelivery(final RetryPolicy policy) {
@@ -21,21 +24,64 @@ public final class Redelivery {
 
     /** A copy with another time after which a job is delivered again, although its handler still runs. */
     public Redelivery withAckWait(final Duration time) {
-        return new Redelivery(new RetryPolicy(
-                Seconds.of(time, "ackWait"), policy.maxAttempts(), policy.firstBackoff(), policy.maxBackoff()));
+        return withAckWait(Seconds.of(time, "ackWait"));
+    }
+
+    /**
+     * A copy under which a claim stands for as long as its handler runs. What keeps the node in the ring, or the
+     * session of the client alive, renews the claim too, so the job of a lost process still passes on.
+     */
+    public Redelivery withRenewal() {
+        return withAckWait(RetryPolicy.UNLIMITED);
+    }
+
+    /** The same up to a limit, after which the handler is taken for hung, and the job is delivered again. */
+    public Redelivery withRenewal(final Duration limit) {
+        return withAckWait(Seconds.of(limit, "the limit"));
+    }
+
+    private Redelivery withAckWait(final int seconds) {
+        return with(new RetryPolicy(seconds, policy.maxAttempts(), policy.firstBackoff(), policy.maxBackoff()));
     }
 
     /** A copy with another number of attempts after which a job is dead. */
     public Redelivery withMaxAttempts(final int attempts) {
-        return new Redelivery(new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), policy.maxBackoff()));
+        return with(new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), policy.maxBackoff()));
     }
 
     /** A copy with another pause after a handler has thrown. It doubles with each attempt, up to {@code max}. */
     public Redelivery withBackoff(final Duration first, final Duration max) {
-        return new Redelivery(new RetryPolicy(
+        return with(new RetryPolicy(
                 policy.ackWait(),
                 policy.maxAttempts(),
                 Seconds.of(first, "the back-off"),
                 Seconds.of(max, "the back-off")));
+    }
+
+    /**
+     * A copy with another time than a minute for which the jobs of a lost node wait, unless that node consumes again
+     * before. One of them may have ended the node, and would end the next one too.
+     */
+    public Redelivery withPauseAfterLoss(final Duration time) {
+        return of(policy, Seconds.of(time, "the pause"), policy.keepDead());
+    }
+
+    /** A copy under which a job that dies with this consumer is removed after this time. By default it stays. */
+    public Redelivery withDeadJobsKeptFor(final Duration time) {
+        return of(policy, policy.pauseAfterLoss(), Seconds.of(time, "the time"));
+    }
+
+    private Redelivery with(final RetryPolicy basic) {
+        return of(basic, policy.pauseAfterLoss(), policy.keepDead());
+    }
+
+    private static Redelivery of(final RetryPolicy basic, final Integer pauseAfterLoss, final Integer keepDead) {
+        return new Redelivery(new RetryPolicy(
+                basic.ackWait(),
+                basic.maxAttempts(),
+                basic.firstBackoff(),
+                basic.maxBackoff(),
+                pauseAfterLoss,
+                keepDead));
     }
 }

@@ -21,6 +21,7 @@ public final class ReplicatedQueue {
         final QueueEngine.Choices<T> choices = settings.on(node);
         final QueueStore queue = QueueEngine.get().open(node, name, choices);
         final TotemicNode.Services services = node.services();
-        return new TypedQueue<>(name, queue, choices.codec(), services.callbacks(), services.handlers());
+        return new TypedQueue<>(
+                name, queue, choices.codec(), services.callbacks(), services.handlers(), services.activities());
     }
 }

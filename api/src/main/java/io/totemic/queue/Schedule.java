@@ -5,6 +5,7 @@
 package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.queue.data.CronTimes;
 import java.time.Duration;
 import java.time.ZoneId;
 
@@ -36,13 +37,22 @@ public final class Schedule {
 
     /**
      * By a cron expression with five fields as in a crontab, or with six as in Spring, where seconds come first. For
-     * example, {@code 0 6 * * MON-FRI} is 06:00 on working days. {@link WorkQueue#repeat} refuses a wrong expression.
+     * example, {@code 0 6 * * MON-FRI} is 06:00 on working days.
      *
      * <p>A time that summer time skips is due at the change, and a time that comes twice is due once. Only an
      * expression with {@code *} as its hour runs through both changes at its usual rate.
+     *
+     * @throws IllegalArgumentException if the expression is wrong, or is never due
      */
     public static Schedule cron(final String expression, final ZoneId zone) {
-        return new Schedule("cron " + zone.getId() + " " + expression.strip().replaceAll("\\s+", " "));
+        final String fields = expression.strip().replaceAll("\\s+", " ");
+        try {
+            CronTimes.parse(fields);
+        } catch (final IllegalArgumentException wrong) {
+            throw new IllegalArgumentException(
+                    "the cron expression \"" + fields + "\" is wrong: " + wrong.getMessage(), wrong);
+        }
+        return new Schedule("cron " + zone.getId() + " " + fields);
     }
 
     /** As it is stored and listed, such as {@code every PT1M} or {@code cron Europe/Berlin 0 6 * * *}. */

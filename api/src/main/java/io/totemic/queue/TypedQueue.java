@@ -6,15 +6,21 @@ package io.totemic.queue;
 
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
+import io.totemic.async.Gate;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.Place;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,24 +32,12 @@ import java.util.function.Function;
 @InternalApi
 public final class TypedQueue<T> implements WorkQueue<T> {
 
-    private record TypedDead<T>(String id, Bytes bytes, int attempts, String error, PayloadCodec<T> codec)
-            implements DeadJob<T> {
-        @Override
-        public T value() {
-            return EntryCodec.decode(codec, bytes);
-        }
-
-        @Override
-        public String toString() {
-            return id + ", dead after " + attempts + " attempts: " + error;
-        }
-    }
-
     private final String name;
     private final QueueStore store;
     private final PayloadCodec<T> codec;
     private final Executor callbacks;
     private final Executor handlers;
+    private final Activities activities;
 
     /** {@code handlers} has a thread for each task, so that blocking handlers hold up no callbacks. */
     public TypedQueue(
@@ -51,12 +45,14 @@ public final class TypedQueue<T> implements WorkQueue<T> {
             final QueueStore store,
             final PayloadCodec<T> codec,
             final Executor callbacks,
-            final Executor handlers) {
+            final Executor handlers,
+            final Activities activities) {
         this.name = name;
         this.store = store;
         this.codec = codec;
         this.callbacks = callbacks;
         this.handlers = handlers;
+        this.activities = activities;
     }
 
     @Override
@@ -66,7 +62,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<Place> put(final T value, final Due due) {
-        return add(null, value, due, null).thenApply(Optional::orElseThrow);
+        return add(null, value, due, null, false).thenApply(QueueStore.Placed::place);
     }
 
     @Override
@@ -76,20 +72,58 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<Boolean> put(final String id, final T value, final Due due) {
-        return add(Objects.requireNonNull(id, "id"), value, due, null).thenApply(Optional::isPresent);
+        return add(Objects.requireNonNull(id, "id"), value, due, null, false).thenApply(put -> put.place() != null);
+    }
+
+    @Override
+    public CompletionStage<Submission> submit(final String id, final T value) {
+        return submit(id, value, Due.NOW);
+    }
+
+    @Override
+    public CompletionStage<Submission> submit(final String id, final T value, final Due due) {
+        return add(Objects.requireNonNull(id, "id"), value, due, null, false).thenApply(TypedQueue::foundBy);
+    }
+
+    @Override
+    public CompletionStage<Submission> resubmit(final String id, final T value) {
+        return resubmit(id, value, Due.NOW);
+    }
+
+    @Override
+    public CompletionStage<Submission> resubmit(final String id, final T value, final Due due) {
+        return add(Objects.requireNonNull(id, "id"), value, due, null, true).thenApply(put -> {
+            if (put.found() == Submission.REPEATED) {
+                throw new NotDoneException(Reason.REFUSED, "a repeated job has this id: choose another one");
+            }
+            return foundBy(put);
+        });
+    }
+
+    private static Submission foundBy(final QueueStore.Placed put) {
+        if (put.found() == null && put.place() == null) {
+            throw new NotDoneException(
+                    Reason.REFUSED, "a job has this id, and a node is too old to do more about it: upgrade all nodes");
+        }
+        return Objects.requireNonNullElse(put.found(), Submission.ADDED);
     }
 
     @Override
     public CompletionStage<Boolean> repeat(final String id, final T value, final Schedule schedule) {
-        return add(Objects.requireNonNull(id, "id"), value, Due.NOW, schedule.toString())
-                .thenApply(Optional::isPresent);
+        return add(Objects.requireNonNull(id, "id"), value, Due.NOW, schedule.toString(), false)
+                .thenApply(put -> put.place() != null);
     }
 
-    private CompletionStage<Optional<Place>> add(final String id, final T value, final Due due, final String schedule) {
+    private CompletionStage<QueueStore.Placed> add(
+            final String id, final T value, final Due due, final String schedule, final boolean replaces) {
         Objects.requireNonNull(value, "value");
         try {
             final Bytes encoded = Refusals.encoded(() -> EntryCodec.encode(codec, value));
-            return store.put(new NewJob(id, encoded, due.delayS, due.atMs, schedule));
+            final NewJob job = new NewJob(id, encoded, due.delayS, due.atMs, schedule, replaces, "");
+            // The runs of a repeated job are no part of the work that has declared it.
+            return schedule == null
+                    ? activities.observer().observePut(name, context -> store.put(job.withContext(context)))
+                    : store.put(job);
         } catch (final IllegalArgumentException wrong) {
             return CompletableFuture.failedFuture(new NotDoneException(Reason.REFUSED, wrong.getMessage()));
         } catch (final NotDoneException unsendable) {
@@ -114,14 +148,30 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<List<DeadJob<T>>> dead(final String afterId) {
-        return store.survey(Objects.requireNonNull(afterId, "afterId")).thenApply(survey -> survey.dead().stream()
-                .<DeadJob<T>>map(job -> new TypedDead<>(job.id(), job.value(), job.attempts(), job.error(), codec))
+        return store.survey(Objects.requireNonNull(afterId, "afterId"), null).thenApply(survey -> survey.dead().stream()
+                .<DeadJob<T>>map(job -> new TypedDeadJob<>(job, codec))
                 .toList());
     }
 
     @Override
+    public CompletionStage<List<JobSchedule>> schedules() {
+        return schedules("");
+    }
+
+    @Override
+    public CompletionStage<List<JobSchedule>> schedules(final String afterId) {
+        return store.survey(null, Objects.requireNonNull(afterId, "afterId"))
+                .thenApply(survey -> survey.repeated().stream()
+                        .map(job -> new JobSchedule(
+                                job.id(),
+                                job.schedule(),
+                                Optional.ofNullable(job.nextMs()).map(Instant::ofEpochMilli)))
+                        .toList());
+    }
+
+    @Override
     public CompletionStage<JobCounts> counts() {
-        return store.survey(null).thenApply(QueueStore.Survey::counts);
+        return store.survey(null, null).thenApply(QueueStore.Survey::counts);
     }
 
     @Override
@@ -131,8 +181,34 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public Subscription consume(final int slots, final Redelivery redelivery, final Handler<T> handler) {
+        return consume(slots, ConsumerTerms.of(redelivery.policy), handler);
+    }
+
+    /**
+     * Adds a consumer that declares all repeated jobs of its application. The queue removes a declared job once none of
+     * its consumers declares it any more.
+     *
+     * @param values gives the value of the job with an id
+     */
+    public Subscription consumeDeclared(
+            final Map<String, Schedule> schedules,
+            final Function<String, T> values,
+            final int slots,
+            final Redelivery redelivery,
+            final Handler<T> handler) {
+        final List<Declaration> repeats = schedules.keySet().stream()
+                .sorted()
+                .map(id -> new Declaration(
+                        id,
+                        EntryCodec.encode(codec, values.apply(id)),
+                        schedules.get(id).toString()))
+                .toList();
+        return consume(slots, new ConsumerTerms(redelivery.policy, repeats, false), handler);
+    }
+
+    private Subscription consume(final int slots, final ConsumerTerms terms, final Handler<T> handler) {
         Objects.requireNonNull(handler, "handler");
-        return subscribe(slots, redelivery, handlers, job -> {
+        return subscribe(slots, terms, handlers, job -> {
             handler.handle(job);
             return CompletableFuture.completedFuture(null);
         });
@@ -148,24 +224,21 @@ public final class TypedQueue<T> implements WorkQueue<T> {
             final int slots,
             final Redelivery redelivery,
             final Function<Job<T>, ? extends CompletionStage<?>> handler) {
-        return subscribe(slots, redelivery, callbacks, handler::apply);
+        return subscribe(slots, ConsumerTerms.of(redelivery.policy), callbacks, handler::apply);
     }
 
     private Subscription subscribe(
-            final int slots, final Redelivery redelivery, final Executor threads, final JobRunner.Work<T> work) {
+            final int slots, final ConsumerTerms terms, final Executor threads, final JobRunner.Work<T> work) {
         if (slots < 1 || slots > QueueStore.SLOTS_MAX) {
             throw new IllegalArgumentException("slots is " + slots + ", must be 1.." + QueueStore.SLOTS_MAX);
         }
         if (isClosed()) {
             throw new IllegalStateException("queue " + name + " is closed: open it again");
         }
-        final JobRunner<T> runner = new JobRunner<>(name, store, codec, callbacks, work);
-        final Subscription consumer =
-                store.consume(slots, redelivery.policy, delivery -> threads.execute(() -> runner.run(delivery)));
-        return () -> {
-            runner.close();
-            consumer.close();
-        };
+        final Gate gate = new Gate();
+        final var source = new JobRunner.Source<>(name, store, codec, callbacks, activities);
+        final Subscription consumer = store.consume(slots, terms, new JobRunner<>(source, threads, gate, work)::accept);
+        return activities.add(Activities.Kind.CONSUMER, gate, store::isClosed, consumer);
     }
 
     @Override

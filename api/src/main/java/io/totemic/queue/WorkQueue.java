@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * <pre>
  * WorkQueue&lt;Mail&gt; mails = node.queue("mails", Mail.class);
- * mails.consume(4, job -&gt; smtp.send(job.value()));
+ * mails.consume(4, Redelivery.RENEWING, job -&gt; smtp.send(job.value()));
  * mails.put(mail);
  * </pre>
  *
@@ -55,13 +55,36 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** The same for a job that becomes ready later. */
     CompletionStage<Boolean> put(String id, T value, Due due);
 
+    /** Like {@link #put(String, Object)}, but tells in which state a job with this id is. That job is not changed. */
+    CompletionStage<Submission> submit(String id, T value);
+
+    /** The same for a job that becomes ready later. */
+    CompletionStage<Submission> submit(String id, T value, Due due);
+
+    /**
+     * Sees to it that a run with this value begins after this call, and tells what had the id. The new job replaces one
+     * that waits or is dead. If a handler has a job with this id, the new job follows when that claim has ended. So a
+     * handler can also put its own id again. Refused for the id of a repeated job.
+     */
+    CompletionStage<Submission> resubmit(String id, T value);
+
+    /** The same for a job that becomes ready later. */
+    CompletionStage<Submission> resubmit(String id, T value, Due due);
+
     /**
      * Adds a job that becomes ready at each occurrence of the schedule, until it is cancelled. Every instance may call
-     * this at its start. A different value or schedule replaces that of the repeated job with this id.
+     * this at its start. A different value or schedule replaces that of the repeated job with this id; a run that
+     * is due by then is still made. On a node, this call waits without a timeout for a new queue to begin.
      *
      * @return false if nothing was changed, because the job is so already, or a job that is not repeated has the id
      */
     CompletionStage<Boolean> repeat(String id, T value, Schedule schedule);
+
+    /** The first repeated jobs in the order of their ids: up to 1 000 of them. */
+    CompletionStage<List<JobSchedule>> schedules();
+
+    /** The next repeated jobs after this id; an empty list if there are no more. */
+    CompletionStage<List<JobSchedule>> schedules(String afterId);
 
     /** Removes a job in any state; false if there is none. A running handler learns of it by {@link Job#whenLost}. */
     CompletionStage<Boolean> cancel(String id);
@@ -80,7 +103,8 @@ public interface WorkQueue<T> extends AutoCloseable {
 
     /**
      * Has up to {@code slots} jobs handled at a time in this process. After the subscription is closed, running
-     * handlers finish as usual.
+     * handlers finish as usual, and {@link Subscription#closeAsync} tells when they have. A handler has 30 s; to lift
+     * that limit, pass {@link Redelivery#RENEWING}.
      *
      * @throws IllegalArgumentException unless {@code slots} is 1 to 1 024
      * @throws IllegalStateException if the queue is closed, or has too many consumers in this process

@@ -4,11 +4,13 @@
  */
 package io.totemic.topic;
 
+import io.totemic.async.Gate;
 import io.totemic.replicated.Place;
 import java.util.concurrent.Flow;
 
 /** A listener as a subscriber that wants everything, and outlives its own exceptions. */
-record Listening<T>(String topic, TopicListener<? super T> listener) implements Flow.Subscriber<TopicEvent<T>> {
+record Listening<T>(String topic, Gate gate, TopicListener<? super T> listener)
+        implements Flow.Subscriber<TopicEvent<T>> {
     @Override
     public void onSubscribe(final Flow.Subscription subscription) {
         subscription.request(Long.MAX_VALUE);
@@ -39,9 +41,11 @@ record Listening<T>(String topic, TopicListener<? super T> listener) implements 
 
     private void guarded(final Runnable call) {
         try {
-            call.run();
+            gate.pass(call);
         } catch (final Throwable thrown) {
             Cursor.LOG.error("A listener of topic {} has failed", topic, thrown);
         }
+        // Otherwise the first blocking call for the next event would throw, and that event would be skipped.
+        final boolean unused = Thread.interrupted();
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.topic;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 
@@ -23,8 +24,9 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
             final String name,
             final TopicStore replica,
             final PayloadCodec<T> codec,
-            final CompletionStage<Done> stopped) {
-        super(name, replica, codec);
+            final CompletionStage<Done> stopped,
+            final Activities activities) {
+        super(name, replica, codec, activities);
         this.stopped = stopped;
     }
 

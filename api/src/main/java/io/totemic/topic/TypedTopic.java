@@ -6,6 +6,8 @@ package io.totemic.topic;
 
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
+import io.totemic.async.Gate;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
@@ -25,11 +27,14 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     private final TopicStore store;
     private final PayloadCodec<T> codec;
     private final Cursors cursors;
+    private final Activities activities;
 
-    public TypedTopic(final String name, final TopicStore store, final PayloadCodec<T> codec) {
+    public TypedTopic(
+            final String name, final TopicStore store, final PayloadCodec<T> codec, final Activities activities) {
         this.name = name;
         this.store = store;
         this.codec = codec;
+        this.activities = activities;
         cursors = new Cursors(store);
     }
 
@@ -47,9 +52,10 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public Subscription subscribe(final From from, final String prefix, final TopicListener<? super T> listener) {
-        final Listening<T> subscriber = new Listening<>(name, Objects.requireNonNull(listener, "listener"));
+        final Gate gate = new Gate();
+        final Listening<T> subscriber = new Listening<>(name, gate, Objects.requireNonNull(listener, "listener"));
         final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
-        return cursor::cancel;
+        return activities.add(Activities.Kind.LISTENER, gate, store::isClosed, cursor::cancel);
     }
 
     @Override

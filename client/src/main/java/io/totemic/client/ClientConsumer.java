@@ -10,9 +10,10 @@ import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Transport;
 import io.totemic.map.Reason;
 import io.totemic.queue.Delivery;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
-import io.totemic.queue.data.RetryPolicy;
+import io.totemic.queue.data.JobEnd;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class ClientConsumer {
     private final Loop loop;
     private final LongSupplier numbers;
     private final int slots;
-    private final RetryPolicy policy;
+    private final ConsumerTerms own;
     private final Consumer<Delivery> receiver;
 
     /** Null while there is none. */
@@ -55,12 +56,12 @@ final class ClientConsumer {
             final StateCalls calls,
             final LongSupplier numbers,
             final int slots,
-            final RetryPolicy policy,
+            final ConsumerTerms own,
             final Consumer<Delivery> receiver) {
         this.calls = calls;
         this.numbers = numbers;
         this.slots = slots;
-        this.policy = policy;
+        this.own = own;
         this.receiver = receiver;
         loop = calls.loop;
     }
@@ -163,7 +164,13 @@ final class ClientConsumer {
             return attachment == 0
                     ? Optional.empty()
                     : Optional.of(new Call.KeptConsumer(
-                            calls.state.name(), number, Math.max(0, offered), policy, after, jobs));
+                            calls.state.name(),
+                            number,
+                            Math.max(0, offered),
+                            own.policy(),
+                            after,
+                            jobs,
+                            own.repeats()));
         }
 
         private boolean isCurrent() {
@@ -198,7 +205,14 @@ final class ClientConsumer {
             isOffering = true;
             call(
                     (now, ms) -> new Call.Consume(
-                            calls.state.name(), calls.mayCreate(), ms, session.id, number, wanted, policy),
+                            calls.state.name(),
+                            calls.mayCreate(),
+                            ms,
+                            session.id,
+                            number,
+                            wanted,
+                            own.policy(),
+                            own.repeats()),
                     answer -> {
                         calls.onExists();
                         isOffering = false;
@@ -212,14 +226,14 @@ final class ClientConsumer {
         /** The node holds the answer back until it has news. */
         void take() {
             if (isAdded && endTaking == null && calls.attachment.isServing()) {
-                final long own = ++takings;
+                final long mine = ++takings;
                 final Exchange taking = new Exchange(
                         loop,
                         session.line,
                         List.of(new Call.TakeJobs(session.id, number, after, null)),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
                         response -> {
-                            if (own == takings) {
+                            if (mine == takings) {
                                 onTaken(response);
                             }
                         });
@@ -262,7 +276,7 @@ final class ClientConsumer {
 
         private void start(final Answer.ClaimedJob job) {
             if (handlers >= slots) {
-                settle(job.number(), Ending.RETURNED, "");
+                settle(job.number(), JobEnd.RETURNED);
                 return;
             }
             handlers++;
@@ -273,6 +287,7 @@ final class ClientConsumer {
                     job.attempt(),
                     job.dueMs(),
                     job::skipped,
+                    Objects.toString(job.context(), ""),
                     verdicts.get(job.number()),
                     lineOf(job.number())));
         }
@@ -280,11 +295,11 @@ final class ClientConsumer {
         private Delivery.Line lineOf(final long job) {
             return new Delivery.Line() {
                 @Override
-                public void end(final JobClaim claim, final Ending ending, final String error) {
+                public void end(final JobClaim claim, final JobEnd how) {
                     loop.run(() -> {
                         handlers--;
                         running--;
-                        settle(job, ending, error);
+                        settle(job, how);
                         review();
                     });
                 }
@@ -301,14 +316,17 @@ final class ClientConsumer {
             };
         }
 
-        private void settle(final long job, final Ending ending, final String error) {
-            call((now, ms) -> new Call.EndJob(session.id, number, job, ending, error), answer -> {
-                claims.remove(job);
-                final CompletableFuture<Boolean> verdict = verdicts.remove(job);
-                if (ending == Ending.DONE) {
-                    verdict.complete(ClientQueue.isAccepted(answer));
-                }
-            });
+        private void settle(final long job, final JobEnd how) {
+            call(
+                    (now, ms) -> Call.EndJob.of(
+                            session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how),
+                    answer -> {
+                        claims.remove(job);
+                        final CompletableFuture<Boolean> verdict = verdicts.remove(job);
+                        if (how.ending() == Ending.DONE) {
+                            verdict.complete(ClientQueue.isAccepted(answer));
+                        }
+                    });
         }
 
         void end() {

@@ -13,6 +13,8 @@ import io.totemic.lock.ThreadLocks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** The candidacy of a client. It stands again whenever it has lost the lead or its session. */
@@ -23,6 +25,7 @@ final class ClientElection implements Election {
     private final ClientLocks locks;
     private final String name;
     private final Candidate candidate;
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
     private volatile boolean isClosed;
 
     /** Used only by the loop. */
@@ -40,6 +43,7 @@ final class ClientElection implements Election {
 
     private void request(final Consumer<LockGrant> onGranted) {
         if (isClosed) {
+            over.complete(null);
             return;
         }
         current = locks.request(new LeasedLock.Wish(null, name, Mode.EXCLUSIVE, null));
@@ -87,7 +91,18 @@ final class ClientElection implements Election {
                 current.revoke("the election is closed");
             } else {
                 current.release();
+                over.complete(null);
             }
         });
+    }
+
+    /** Completes when the listener has returned from its last call. */
+    CompletionStage<Void> closeAsync() {
+        close();
+        return over.thenRunAsync(() -> {}, loop.transport.callbacks());
+    }
+
+    boolean isOver() {
+        return over.isDone();
     }
 }

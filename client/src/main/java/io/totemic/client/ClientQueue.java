@@ -10,10 +10,10 @@ import io.totemic.client.wire.Limits;
 import io.totemic.map.Subscription;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueStore;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
-import io.totemic.queue.data.RetryPolicy;
-import io.totemic.replicated.Place;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 /** Turns the calls to one queue into those of the protocol. Safe from any thread. */
 final class ClientQueue implements QueueStore {
 
-    /** What a page of dead jobs counts in a batch, which bounds the pages in one response. */
+    /** What a page of jobs counts in a batch, which bounds the pages in one response. */
     private static final int PAGE_BYTES = 128 * 1024;
 
     /** What the consumers of all queues of a client share. */
@@ -63,22 +63,22 @@ final class ClientQueue implements QueueStore {
     }
 
     @Override
-    public CompletionStage<Optional<Place>> put(final NewJob job) {
+    public CompletionStage<Placed> put(final NewJob job) {
         return calls.callBack(
                 lane,
                 Lane.Kind.WRITE,
                 job.value().length(),
-                (session, ms) -> new Call.PutJob(
+                // A job does without its trace on an older node.
+                (session, ms) -> Call.PutJob.of(
                         name,
                         calls.mayCreate(),
                         ms,
                         session.idForWrites(),
-                        job.id(),
-                        job.value(),
-                        job.delayS(),
-                        job.atMs(),
-                        job.schedule()),
-                answer -> Optional.ofNullable(((Answer.Effect) answer).place()));
+                        session.version < Call.JOBS_VERSION ? job.withContext("") : job),
+                answer -> {
+                    final Answer.Effect effect = (Answer.Effect) answer;
+                    return new Placed(effect.place(), effect.found());
+                });
     }
 
     @Override
@@ -106,26 +106,27 @@ final class ClientQueue implements QueueStore {
     }
 
     @Override
-    public CompletionStage<Survey> survey(final String deadAfter) {
+    public CompletionStage<Survey> survey(final String deadAfter, final String repeatedAfter) {
         return calls.callBack(
                 lane,
                 Lane.Kind.REPEATABLE,
-                deadAfter == null ? 0 : PAGE_BYTES,
-                (session, ms) -> new Call.CountJobs(name, calls.mayCreate(), ms, deadAfter),
+                deadAfter == null && repeatedAfter == null ? 0 : PAGE_BYTES,
+                (session, ms) -> new Call.CountJobs(name, calls.mayCreate(), ms, deadAfter, repeatedAfter),
                 answer -> {
                     final Answer.Counts found = (Answer.Counts) answer;
-                    return new Survey(found.counts(), found.dead());
+                    return new Survey(
+                            found.counts(), found.dead(), Objects.requireNonNullElse(found.repeated(), List.of()));
                 });
     }
 
     @Override
-    public Subscription consume(final int slots, final RetryPolicy policy, final Consumer<Delivery> receiver) {
+    public Subscription consume(final int slots, final ConsumerTerms terms, final Consumer<Delivery> receiver) {
         if (!shared.room.tryAcquire()) {
             throw new IllegalStateException("a client can have at most " + Limits.CONSUMERS_IN_SESSION_MAX
                     + " consumers: use fewer, with more slots");
         }
         final ClientConsumer consumer =
-                new ClientConsumer(calls, shared.lastNumber::incrementAndGet, slots, policy, receiver);
+                new ClientConsumer(calls, shared.lastNumber::incrementAndGet, slots, terms, receiver);
         final var unused = consumer.over.thenRun(() -> {
             consumers.remove(consumer);
             shared.room.release();

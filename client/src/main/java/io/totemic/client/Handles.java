@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.StateKind;
+import java.lang.invoke.MethodType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +35,19 @@ public final class Handles {
             final S opened = opener.get();
             return new Handle(types, opened, () -> isClosed.test(opened));
         });
-        if (!open.types.equals(types)) {
+        if (!boxed(open.types).equals(boxed(types))) {
             throw new IllegalArgumentException(
                     kind.noun() + " " + name + " is open with " + open.types + ", not " + types);
         }
         return (S) open.typed;
+    }
+
+    /** Kotlin's {@code Long::class.java} is the primitive type, which has the same codec as its wrapper. */
+    private static List<?> boxed(final List<?> types) {
+        return types.stream()
+                .map(type -> type instanceof Class<?> named
+                        ? MethodType.methodType(named).wrap().returnType()
+                        : type)
+                .toList();
     }
 }

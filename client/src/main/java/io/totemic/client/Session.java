@@ -36,12 +36,12 @@ final class Session {
 
     final boolean isLasting;
     final Duration timeout;
-    final int version;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-    /** The next four fields change with each move. */
+    /** The next five fields change with each move. */
     String id;
 
+    int version;
     volatile int server;
     long node;
     Transport.Line line;
@@ -70,7 +70,6 @@ final class Session {
         this.elsewhere = elsewhere;
         isLasting = Boolean.TRUE.equals(opened.resumable());
         timeout = Duration.ofMillis(opened.timeoutMs());
-        version = Objects.requireNonNullElse(opened.version(), 1);
         onPlaced(server, line, opened);
     }
 
@@ -80,6 +79,7 @@ final class Session {
         line = newLine;
         id = opened.session();
         node = opened.node();
+        version = Objects.requireNonNullElse(opened.version(), 1);
         if (version >= Call.LASTING_VERSION) {
             line.pinTo(node);
         }

@@ -7,6 +7,7 @@ package io.totemic.client;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
 import io.totemic.async.Grant;
 import io.totemic.client.wire.Answer;
@@ -136,6 +137,7 @@ public final class TotemicClient implements Coordinator {
     private final String name;
     private final Duration timeout;
     private final boolean createsStates;
+    private final Activities activities = new Activities();
     private final Handles handles = new Handles();
 
     /** The open states, and the closed ones that still have calls or handlers. */
@@ -294,7 +296,12 @@ public final class TotemicClient implements Coordinator {
 
     private <K, V> SharedMap<K, V> map(
             final String name, final List<?> types, final Function<StateCalls, MapStore<K, V>> store) {
-        return open(MapStore.KIND, name, types, SharedMap::isClosed, calls -> new TypedMap<>(store.apply(calls)));
+        return open(
+                MapStore.KIND,
+                name,
+                types,
+                SharedMap::isClosed,
+                calls -> new TypedMap<>(store.apply(calls), activities));
     }
 
     @Override
@@ -314,7 +321,7 @@ public final class TotemicClient implements Coordinator {
 
     private <T> Topic<T> topic(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
         final Function<StateCalls, Topic<T>> typed =
-                calls -> new TypedTopic<>(name, new ClientTopic(calls), codec.get());
+                calls -> new TypedTopic<>(name, new ClientTopic(calls), codec.get(), activities);
         return open(TopicStore.KIND, name, List.of(type), Topic::isClosed, typed);
     }
 
@@ -336,7 +343,12 @@ public final class TotemicClient implements Coordinator {
     private <T> WorkQueue<T> queue(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
         final Transport threads = loop.transport;
         final Function<StateCalls, WorkQueue<T>> typed = calls -> new TypedQueue<>(
-                name, new ClientQueue(calls, consumers), codec.get(), threads.callbacks(), threads.handlers());
+                name,
+                new ClientQueue(calls, consumers),
+                codec.get(),
+                threads.callbacks(),
+                threads.handlers(),
+                activities);
         return open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, typed);
     }
 
@@ -376,8 +388,10 @@ public final class TotemicClient implements Coordinator {
             throw new IllegalStateException(
                     "this client stands in the election " + name + " already: close that first");
         }
-        elections.put(name, new ClientElection(loop, locks, name, Objects.requireNonNull(listener, "listener")));
-        return elections.get(name);
+        final var election = new ClientElection(loop, locks, name, Objects.requireNonNull(listener, "listener"));
+        elections.put(name, election);
+        activities.add(Activities.Kind.OFFICE, election::isOver, election::closeAsync);
+        return election;
     }
 
     /**
@@ -406,6 +420,24 @@ public final class TotemicClient implements Coordinator {
                     }
                     return ((Answer.Leading) result.answer()).toLeader();
                 });
+    }
+
+    /** The consumers, listeners and elections of this client. */
+    @InternalApi
+    public Activities activities() {
+        return activities;
+    }
+
+    /** Whether the node of this client has that state open. Unlike a call to the state, this never creates it. */
+    @InternalApi
+    public CompletionStage<Boolean> exists(final StateName state) {
+        final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), false);
+        return questions
+                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.CheckStates(List.of(state)))
+                .thenApplyAsync(
+                        result -> result.answer() instanceof Answer.Checked checked
+                                && checked.absent().isEmpty(),
+                        loop.transport.callbacks());
     }
 
     /** The name under which operators and other clients see this one. */

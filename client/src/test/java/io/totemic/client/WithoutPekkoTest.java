@@ -86,8 +86,8 @@ final class WithoutPekkoTest {
                 return new Answer.Written(PLACE, true, null);
             }
             if (call instanceof Call.PutJob put) {
-                jobs = List.of(new Answer.ClaimedJob(1, put.id(), put.value(), 1, 0, 0, PLACE));
-                return new Answer.Effect(true, PLACE);
+                jobs = List.of(new Answer.ClaimedJob(1, put.id(), put.value(), 1, 0, 0, PLACE, null));
+                return new Answer.Effect(true, PLACE, null);
             }
             if (call instanceof Call.TakeJobs take) {
                 return new Answer.Jobs(1, 1, take.after() == 0 ? jobs : List.of(), List.of());

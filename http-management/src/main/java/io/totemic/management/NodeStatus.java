@@ -51,7 +51,8 @@ final class NodeStatus {
                                 node.replicas().budget(),
                                 NodeResources.of(node.replicas()).budget().states(),
                                 node.journal().host().clients().usage(),
-                                node.journal().host().nextStart()),
+                                node.journal().host().nextStart(),
+                                NodeResources.of(node.replicas()).warnings()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));
     }

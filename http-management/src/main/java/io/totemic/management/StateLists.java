@@ -125,13 +125,11 @@ final class StateLists {
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }
 
-    PageView<ReplicaView> replicas(final Paging paging) {
-        return paging.page(from -> from(from, kind -> true), StateLists::groupOf, this::replicaView);
-    }
-
-    /** The replicas that {@link #leaders} does not list. */
-    PageView<ReplicaView> withoutLeaders(final Paging paging) {
-        return paging.page(from -> from(from, LEADERS.negate()), StateLists::groupOf, this::replicaView);
+    /** With a label, only the replicas of that kind are listed. */
+    PageView<ReplicaView> replicas(final Paging paging, final boolean withLeaders, final Optional<String> label) {
+        final Predicate<StateKind> kinds = kind -> (withLeaders || !LEADERS.test(kind))
+                && label.map(kind.label()::equals).orElse(true);
+        return paging.page(from -> from(from, kinds), StateLists::groupOf, this::replicaView);
     }
 
     /** The group of this name; else those of the states that their users call so. */

@@ -54,9 +54,12 @@ final class StateRoutes extends AllDirectives {
     Route replicas() {
         return parameterOptional(
                 "leaders",
-                leaders -> list(
-                        "replicas",
-                        leaders.equals(Optional.of("false")) ? StateLists::withoutLeaders : StateLists::replicas));
+                leaders -> parameterOptional(
+                        "kind",
+                        kind -> list(
+                                "replicas",
+                                (lists, paging) ->
+                                        lists.replicas(paging, !leaders.equals(Optional.of("false")), kind))));
     }
 
     Route locks() {

@@ -52,35 +52,25 @@ public final class Libraries {
             Map.entry("pekko-stream", "org.apache.pekko.stream.Graph"),
             Map.entry("pekko-serialization-jackson", "org.apache.pekko.serialization.jackson.JacksonMigration"));
 
-    /** A library that is needed if the class {@code user} is present, although a start would not load it. */
-    private record Need(String user, String library, String sample) {}
+    /** A library that a node needs, although its start might not load it, and one of its classes. */
+    private record Need(String library, String sample) {}
 
-    private static final String NODE = "io.totemic.TotemicNode";
     private static final List<Need> NEEDS = List.of(
+            new Need("org.pcollections:pcollections", "org.pcollections.PMap"),
+            new Need("org.bouncycastle:bcprov-jdk18on", "org.bouncycastle.crypto.Digest"),
+            new Need("org.agrona:agrona", CLASSES.get("agrona")),
+            new Need("io.aeron:aeron-client", CLASSES.get("aeron-client")),
+            new Need("io.aeron:aeron-driver", CLASSES.get("aeron-driver")),
+            new Need("org.apache.pekko:pekko-stream", CLASSES.get("pekko-stream")),
+            new Need("org.apache.pekko:pekko-serialization-jackson", CLASSES.get("pekko-serialization-jackson")),
+            new Need("com.fasterxml.jackson.core:jackson-databind", CLASSES.get("jackson-databind")),
             new Need(
-                    "io.totemic.queue.engine.QueueType", "com.cronutils:cron-utils", "com.cronutils.parser.CronParser"),
-            new Need(NODE, "org.pcollections:pcollections", "org.pcollections.PMap"),
-            new Need(NODE, "org.bouncycastle:bcprov-jdk18on", "org.bouncycastle.crypto.Digest"),
-            new Need(NODE, "org.agrona:agrona", CLASSES.get("agrona")),
-            new Need(NODE, "io.aeron:aeron-client", CLASSES.get("aeron-client")),
-            new Need(NODE, "io.aeron:aeron-driver", CLASSES.get("aeron-driver")),
-            new Need(NODE, "org.apache.pekko:pekko-stream", CLASSES.get("pekko-stream")),
-            new Need(NODE, "org.apache.pekko:pekko-serialization-jackson", CLASSES.get("pekko-serialization-jackson")),
-            new Need(NODE, "com.fasterxml.jackson.core:jackson-databind", CLASSES.get("jackson-databind")),
+                    "com.fasterxml.jackson.dataformat:jackson-dataformat-cbor", CLASSES.get("jackson-dataformat-cbor")),
+            new Need("com.fasterxml.jackson.datatype:jackson-datatype-jsr310", CLASSES.get("jackson-datatype-jsr310")),
             new Need(
-                    NODE,
-                    "com.fasterxml.jackson.dataformat:jackson-dataformat-cbor",
-                    CLASSES.get("jackson-dataformat-cbor")),
-            new Need(
-                    NODE,
-                    "com.fasterxml.jackson.datatype:jackson-datatype-jsr310",
-                    CLASSES.get("jackson-datatype-jsr310")),
-            new Need(
-                    NODE,
                     "com.fasterxml.jackson.datatype:jackson-datatype-jdk8",
                     "com.fasterxml.jackson.datatype.jdk8.Jdk8Module"),
             new Need(
-                    NODE,
                     "com.fasterxml.jackson.module:jackson-module-parameter-names",
                     "com.fasterxml.jackson.module.paramnames.ParameterNamesModule"));
 
@@ -143,7 +133,7 @@ public final class Libraries {
     public void check() {
         final List<String> problems = new ArrayList<>();
         final List<String> missing = NEEDS.stream()
-                .filter(need -> !hasClass.test(need.sample) && hasClass.test(need.user))
+                .filter(need -> !hasClass.test(need.sample))
                 .map(Need::library)
                 .toList();
         if (!missing.isEmpty()) {

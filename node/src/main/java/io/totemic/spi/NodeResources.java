@@ -5,6 +5,7 @@
 package io.totemic.spi;
 
 import io.totemic.Replicas;
+import io.totemic.async.Activities;
 import io.totemic.async.HeldLocks;
 import io.totemic.budget.BudgetUse;
 import io.totemic.calls.NodeUsers;
@@ -18,6 +19,7 @@ import io.totemic.storage.LifeStore;
 import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StateDirectory;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import java.util.function.Supplier;
 /** The files, memory and threads that all services on one node share. Safe from any thread. */
 public final class NodeResources implements Replicas.Source {
     private final NodeUsers users = new NodeUsers();
+    private final Activities activities = new Activities();
     private final HeldLocks heldLocks = new HeldLocks();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
@@ -105,6 +108,11 @@ public final class NodeResources implements Replicas.Source {
         return users;
     }
 
+    /** What calls code of the application on this node. */
+    public Activities activities() {
+        return activities;
+    }
+
     /** The locks under which the writes of this node are made. */
     public HeldLocks heldLocks() {
         return heldLocks;
@@ -121,6 +129,21 @@ public final class NodeResources implements Replicas.Source {
         return StateTypes.of(group)
                 .map(type -> type.inspect(group, replica.content(), openStates))
                 .orElse(replica.content());
+    }
+
+    /** What the types have to say about the states that serve on this node. */
+    public List<StateType.Warning> warnings() {
+        final List<StateType.Warning> all = new ArrayList<>();
+        for (final ReplicaRegistry.Inspection replica : registry.inspect()) {
+            final String group = replica.status().group();
+            if (replica.status().isServing() && replica.status().reason().isEmpty()) {
+                StateTypes.of(group)
+                        .ifPresent(type -> all.addAll(type.warnings(
+                                StateTypes.kindOf(group).nameOf(group),
+                                contentOf(replica).counts())));
+            }
+        }
+        return all;
     }
 
     /** Stores the lives of the replicas on this node. */

@@ -6,6 +6,7 @@ package io.totemic.spi;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
@@ -38,6 +39,11 @@ public interface NodeServices extends TotemicNode.Services {
     @Override
     default CompletionStage<List<NodeConfig>> configured() {
         return settings().thenApply(NodeSettings::configured);
+    }
+
+    @Override
+    default Activities activities() {
+        return resources().activities();
     }
 
     NodeResources resources();

@@ -9,6 +9,7 @@ import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Call;
 import io.totemic.replicated.StateKind;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,6 +25,9 @@ public interface StateType {
      * @param counts which of {@link Content#counts} it shows. The label {@code state} tells several of them apart
      */
     record Metric(String name, boolean isCounter, String help, String... counts) {}
+
+    /** A sentence for operators. One that says that work has stopped also lowers the level of the status. */
+    record Warning(String sentence, boolean stopsWork) {}
 
     /** How the states are named that keepers hold and clients call. */
     StateKind kind();
@@ -58,6 +62,11 @@ public interface StateType {
 
     /** The counts in that content that call for an operator when they are not 0. */
     default List<String> troubles() {
+        return List.of();
+    }
+
+    /** What the status of a node says about the state of this name, given the counts of its content. */
+    default List<Warning> warnings(final String name, final Map<String, Long> counts) {
         return List.of();
     }
 

@@ -26,7 +26,7 @@ final class LibrariesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"com.cronutils, cron-utils", "org.pcollections, pcollections", "org.bouncycastle, bcprov-jdk18on"})
+    @CsvSource({"org.pcollections, pcollections", "org.bouncycastle, bcprov-jdk18on"})
     void shouldNameALibraryThatIsMissing(final String group, final String artifact) {
         assertThatThrownBy(new Libraries(Map.of(), name -> !name.startsWith(group))::check)
                 .hasMessageContaining("lacks " + group + ":" + artifact + ": remove the exclusion");

@@ -142,7 +142,10 @@ public enum Capability {
      * The session of a client belongs to the states that it uses, and outlives its node. A leader can publish a value,
      * and a majority can begin a durable state.
      */
-    LASTING_SESSIONS(39);
+    LASTING_SESSIONS(39),
+
+    /** Queues follow the second edition of their rules, in which one bad consumer or job harms only itself. */
+    CONTAINED_FAILURES(40);
 
     private final int number;
 

@@ -232,6 +232,15 @@ public enum RareBranch {
     /** A consumer reports the end of a job whose claim it has lost. */
     JOB_SETTLED_TOO_LATE,
 
+    /** A handler succeeds after its claim was taken away, and nobody has claimed the job since. */
+    LATE_SUCCESS_COUNTS,
+
+    /** A ready job passes a free slot, because it needs another consumer. */
+    JOB_HELD_BACK,
+
+    /** A run is due when its schedule is changed. */
+    DUE_RUN_OUTLIVES_ITS_SCHEDULE,
+
     /** The next occurrence of a repeated job is already past when it is planned. */
     OCCURRENCES_MISSED,
 

@@ -13,8 +13,12 @@ import io.totemic.map.data.Bytes;
  * @param delayS for so many seconds the job is not ready
  * @param atMs null, or the instant before which the job is not ready
  * @param schedule null unless the job is repeated
+ * @param replaces whether it takes the place of a job with its id
+ * @param context text for the handler, such as the trace of the producer; may be empty
  */
-public record NewJob(String id, Bytes value, int delayS, Long atMs, String schedule) {
+public record NewJob(String id, Bytes value, int delayS, Long atMs, String schedule, boolean replaces, String context) {
+
+    public static final int CONTEXT_MAX = 512;
 
     public static final int VALUE_BYTES_MAX = 1024 * 1024;
     public static final int TEXT_MAX = 200;
@@ -37,10 +41,30 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
             throw new IllegalArgumentException(
                     "a job can have only one of a positive delay, an instant and a schedule");
         }
+        if (replaces && (id == null || schedule != null)) {
+            throw new IllegalArgumentException("a job that replaces another needs an id, and cannot be repeated");
+        }
+        if (context.length() > CONTEXT_MAX) {
+            throw new IllegalArgumentException("the context of a job can have at most " + CONTEXT_MAX + " characters");
+        }
         if (schedule != null && (id == null || schedule.length() > TEXT_MAX)) {
             throw new IllegalArgumentException(
                     "a repeated job needs an id, and a schedule of at most " + TEXT_MAX + " characters");
         }
+    }
+
+    /** A job that replaces none, and has no context. */
+    public NewJob(final String id, final Bytes value, final int delayS, final Long atMs, final String schedule) {
+        this(id, value, delayS, atMs, schedule, false, "");
+    }
+
+    /** The part that all builds know. */
+    public NewJob basic() {
+        return new NewJob(id, value, delayS, atMs, schedule);
+    }
+
+    public NewJob withContext(final String text) {
+        return new NewJob(id, value, delayS, atMs, schedule, replaces, text);
     }
 
     /** As much of an error as a job keeps. */

@@ -4,8 +4,21 @@
  */
 package io.totemic.queue.data;
 
-/** What happens to the jobs of a consumer that does not acknowledge them. Times are in ticks of one second. */
-public record RetryPolicy(int ackWait, int maxAttempts, int firstBackoff, int maxBackoff) {
+import java.util.Objects;
+
+/**
+ * What happens to the jobs of a consumer that does not acknowledge them. Times are in ticks of one second.
+ *
+ * @param pauseAfterLoss how long the jobs of a lost node wait for its return; null for a minute
+ * @param keepDead after how long a dead job is removed; null if it stays
+ */
+public record RetryPolicy(
+        int ackWait, int maxAttempts, int firstBackoff, int maxBackoff, Integer pauseAfterLoss, Integer keepDead) {
+
+    /** An {@code ackWait} that never ends, so that a claim lasts as long as the node or the session that has it. */
+    public static final int UNLIMITED = Integer.MAX_VALUE;
+
+    private static final int PAUSE_AFTER_LOSS = 60;
 
     public static final RetryPolicy DEFAULT = new RetryPolicy(30, 5, 1, 60);
 
@@ -16,10 +29,27 @@ public record RetryPolicy(int ackWait, int maxAttempts, int firstBackoff, int ma
         if (maxAttempts < 1) {
             throw new IllegalArgumentException("maxAttempts is " + maxAttempts + ", must be at least 1");
         }
+        if ((pauseAfterLoss != null && pauseAfterLoss < 0) || (keepDead != null && keepDead < 0)) {
+            throw new IllegalArgumentException("pauseAfterLoss and keepDead must not be negative");
+        }
         if (firstBackoff < 0 || maxBackoff < firstBackoff) {
             throw new IllegalArgumentException("the back-off is " + firstBackoff + " to " + maxBackoff
                     + " s, must begin at 0 or more and not shrink");
         }
+    }
+
+    /** With the default pause after a loss, and dead jobs that stay. */
+    public RetryPolicy(final int ackWait, final int maxAttempts, final int firstBackoff, final int maxBackoff) {
+        this(ackWait, maxAttempts, firstBackoff, maxBackoff, null, null);
+    }
+
+    /** The part that all builds know. */
+    public RetryPolicy basic() {
+        return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff);
+    }
+
+    public int ticksAfterLoss() {
+        return Objects.requireNonNullElse(pauseAfterLoss, PAUSE_AFTER_LOSS);
     }
 
     public long backoffAfter(final int attempts) {

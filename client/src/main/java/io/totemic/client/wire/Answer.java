@@ -14,6 +14,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Stored;
 import io.totemic.queue.JobCounts;
 import io.totemic.queue.QueueStore;
+import io.totemic.queue.Submission;
 import io.totemic.replicated.Place;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.StoredEvent;
@@ -227,21 +228,26 @@ public interface Answer {
 
     record Event(Place place, String key, Bytes value) {}
 
-    /** Whether a call to a queue has had its effect. Only a new job has a place. */
-    record Effect(boolean accepted, Place place) implements Answer {
+    /** Whether a call to a queue has had its effect. Only a put has a place, or says what had its id. */
+    record Effect(boolean accepted, Place place, Submission found) implements Answer {
         public static Answer of(final boolean isAccepted) {
-            return new Effect(isAccepted, null);
+            return new Effect(isAccepted, null, null);
         }
     }
 
-    record Counts(JobCounts counts, List<QueueStore.Dead> dead) implements Answer {
+    /** {@code repeated} is null unless it was asked for. */
+    record Counts(JobCounts counts, List<QueueStore.Dead> dead, List<QueueStore.Repeated> repeated) implements Answer {
         @Override
         public long contentBytes() {
             return dead.stream()
-                    .mapToLong(job -> Item.FRAME_BYTES
-                            + 3L * (job.id().length() + job.error().length())
-                            + job.value().length())
-                    .sum();
+                            .mapToLong(job -> Item.FRAME_BYTES
+                                    + 3L * (job.id().length() + job.error().length())
+                                    + job.value().length())
+                            .sum()
+                    + Objects.requireNonNullElse(repeated, List.<QueueStore.Repeated>of()).stream()
+                            .mapToLong(job -> Item.FRAME_BYTES
+                                    + 3L * (job.id().length() + job.schedule().length()))
+                            .sum();
         }
     }
 
@@ -253,9 +259,13 @@ public interface Answer {
         }
     }
 
-    record ClaimedJob(long number, String id, Bytes value, int attempt, long dueMs, long skipped, Place token) {
+    /** {@code context} is null unless the producer has given one. */
+    record ClaimedJob(
+            long number, String id, Bytes value, int attempt, long dueMs, long skipped, Place token, String context) {
         public long bytes() {
-            return 2L * Item.FRAME_BYTES + 3L * id.length() + value.length();
+            return 2L * Item.FRAME_BYTES
+                    + 3L * (id.length() + Objects.toString(context, "").length())
+                    + value.length();
         }
     }
 

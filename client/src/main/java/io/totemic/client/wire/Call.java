@@ -14,7 +14,10 @@ import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.queue.QueueStore;
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
@@ -72,10 +75,13 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs a new version, and must be null unless it is used.
      */
-    int VERSION = 4;
+    int VERSION = 5;
 
     /** The first version with sessions that outlive their node, and with all that belongs to them. */
     int LASTING_VERSION = 4;
+
+    /** The first version with the contexts and declarations of jobs, and with more ways to put and to end them. */
+    int JOBS_VERSION = 5;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -262,6 +268,12 @@ public sealed interface Call {
 
     /** Asks whether the node would take a session, and which of these states it does not serve. Changes nothing. */
     record CheckStates(List<StateName> states) implements Call {
+
+        @Override
+        public int sinceVersion() {
+            return LASTING_VERSION;
+        }
+
         public CheckStates {
             states = Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
         }
@@ -323,7 +335,13 @@ public sealed interface Call {
      * ended.
      */
     record KeptConsumer(
-            String queue, long consumer, Integer slots, RetryPolicy redelivery, long after, List<KeptJob> jobs) {
+            String queue,
+            long consumer,
+            Integer slots,
+            RetryPolicy redelivery,
+            long after,
+            List<KeptJob> jobs,
+            List<Declaration> repeats) {
         public KeptConsumer {
             Limits.require(queue != null, "queue is missing");
             Limits.checkId(consumer, "consumer");
@@ -333,7 +351,7 @@ public sealed interface Call {
         }
 
         public Consume toCall(final String session) {
-            return new Consume(queue, false, null, session, consumer, slots, redelivery);
+            return new Consume(queue, false, null, session, consumer, slots, redelivery, repeats);
         }
     }
 
@@ -617,33 +635,73 @@ public sealed interface Call {
             int delaySeconds,
             Long atMs,
             String schedule,
-            Once once)
+            Once once,
+            Boolean replace,
+            String context)
             implements ToQueue, Numbered {
+
         public PutJob {
-            final var unused = new NewJob(id, value, delaySeconds, atMs, schedule);
+            final var unused = jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
         }
 
         /** Without a number. */
-        public PutJob(
+        public static PutJob of(
                 final String queue,
                 final boolean create,
                 final Long timeoutMs,
                 final String session,
-                final String id,
-                final Bytes value,
-                final int delaySeconds,
-                final Long atMs,
-                final String schedule) {
-            this(queue, create, timeoutMs, session, id, value, delaySeconds, atMs, schedule, null);
+                final NewJob job) {
+            return new PutJob(
+                    queue,
+                    create,
+                    timeoutMs,
+                    session,
+                    job.id(),
+                    job.value(),
+                    job.delayS(),
+                    job.atMs(),
+                    job.schedule(),
+                    null,
+                    job.replaces() ? true : null,
+                    job.context().isEmpty() ? null : job.context());
         }
 
         @Override
         public PutJob with(final Once number) {
-            return new PutJob(queue, create, timeoutMs, session, id, value, delaySeconds, atMs, schedule, number);
+            return new PutJob(
+                    queue,
+                    create,
+                    timeoutMs,
+                    session,
+                    id,
+                    value,
+                    delaySeconds,
+                    atMs,
+                    schedule,
+                    number,
+                    replace,
+                    context);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return replace == null && context == null ? ToQueue.super.sinceVersion() : JOBS_VERSION;
         }
 
         public NewJob toJob() {
-            return new NewJob(id, value, delaySeconds, atMs, schedule);
+            return jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
+        }
+
+        private static NewJob jobOf(
+                final String id,
+                final Bytes value,
+                final int delayS,
+                final Long atMs,
+                final String schedule,
+                final Boolean replace,
+                final String context) {
+            return new NewJob(
+                    id, value, delayS, atMs, schedule, Boolean.TRUE.equals(replace), Objects.toString(context, ""));
         }
     }
 
@@ -683,7 +741,14 @@ public sealed interface Call {
         }
     }
 
-    record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter) implements ToQueue {}
+    record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter, String repeatedAfter)
+            implements ToQueue {
+
+        @Override
+        public int sinceVersion() {
+            return repeatedAfter == null ? ToQueue.super.sinceVersion() : JOBS_VERSION;
+        }
+    }
 
     record DestroyQueue(String queue, Long timeoutMs) implements ToQueue {}
 
@@ -695,7 +760,8 @@ public sealed interface Call {
             String session,
             long consumer,
             Integer slots,
-            RetryPolicy redelivery)
+            RetryPolicy redelivery,
+            List<Declaration> repeats)
             implements ToQueue {
         public Consume {
             Limits.require(session != null, "a consumer needs a session");
@@ -703,6 +769,18 @@ public sealed interface Call {
                     slots != null && slots >= 0 && slots <= QueueStore.SLOTS_MAX,
                     "slots must be 0.." + QueueStore.SLOTS_MAX);
             redelivery = Objects.requireNonNullElse(redelivery, RetryPolicy.DEFAULT);
+            final var unused = new ConsumerTerms(redelivery, repeats, true);
+        }
+
+        public ConsumerTerms toTerms() {
+            return new ConsumerTerms(redelivery, repeats, true);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return repeats == null && redelivery.equals(redelivery.basic())
+                    ? ToQueue.super.sinceVersion()
+                    : JOBS_VERSION;
         }
 
         @Override
@@ -714,10 +792,44 @@ public sealed interface Call {
     /** Waits for the news after the {@code last} of an earlier answer. */
     record TakeJobs(String session, long consumer, long after, Long waitMs) implements ToConsumer {}
 
-    record EndJob(String session, long consumer, long number, Ending ending, String error) implements ToConsumer {
+    record EndJob(
+            String session,
+            long consumer,
+            long number,
+            Ending ending,
+            String error,
+            Integer retryAfterSeconds,
+            Boolean unreadable,
+            Boolean whole)
+            implements ToConsumer {
+
         public EndJob {
             Limits.require(ending != null, "ending is missing");
             error = NewJob.shortened(Objects.toString(error, ""));
+            final var unused = new JobEnd(
+                    ending, error, retryAfterSeconds, Boolean.TRUE.equals(unreadable), Boolean.TRUE.equals(whole));
+        }
+
+        public static EndJob of(final String session, final long consumer, final long number, final JobEnd how) {
+            return new EndJob(
+                    session,
+                    consumer,
+                    number,
+                    how.ending(),
+                    how.error(),
+                    how.retryAfterS(),
+                    how.isUnreadable() ? true : null,
+                    how.isWhole() ? true : null);
+        }
+
+        public JobEnd toEnd() {
+            return new JobEnd(
+                    ending, error, retryAfterSeconds, Boolean.TRUE.equals(unreadable), Boolean.TRUE.equals(whole));
+        }
+
+        @Override
+        public int sinceVersion() {
+            return retryAfterSeconds == null && unreadable == null && whole == null ? 1 : JOBS_VERSION;
         }
     }
 

@@ -126,7 +126,7 @@ public final class DataCommand {
             @Parameters(paramLabel = "QUEUE") final String queue,
             @Option(names = "--dead", description = "Only those that have used up their attempts.")
                     final boolean isOnlyDead) {
-        final String columns = isOnlyDead ? "id attempts" : "id state attempts due schedule holder";
+        final String columns = isOnlyDead ? "id attempts died cause" : "id state attempts due schedule holder";
         return print(
                 node,
                 printer,

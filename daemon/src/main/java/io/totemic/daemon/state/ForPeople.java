@@ -6,6 +6,7 @@ package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.budget.Fill;
 import java.time.Duration;
@@ -17,12 +18,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Turns the items of lists into what a table shows: nodes by their names, sizes with their limits, times. */
 final class ForPeople {
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
+
+    private static final Set<String> LEFT_OUT_IF_NONE =
+            Set.of("failing", "unattended", "late", "oldestSeconds", "put", "done", "failed", "died");
 
     private final JsonNode status;
     private final Map<Long, String> names = new HashMap<>();
@@ -51,7 +56,16 @@ final class ForPeople {
         row.put("since", timeOf(item.path("sinceMs")));
         row.put("due", timeOf(item.path("dueMs")));
         final ArrayNode counts = row.putArray("counts");
-        item.path("counts").forEachEntry((name, count) -> counts.add(name + "=" + count));
+        item.path("counts").forEachEntry((name, count) -> {
+            if (name.equals("nextRunSeconds")) {
+                counts.add("nextRun="
+                        + timeOf(LongNode.valueOf(TimeUnit.SECONDS.toMillis(count.asLong())))
+                                .replace(' ', 'T'));
+            } else if (count.asLong() != 0 || !LEFT_OUT_IF_NONE.contains(name)) {
+                counts.add(name + "=" + count);
+            }
+        });
+        row.put("died", timeOf(item.path("diedMs")));
         row.set("entries", item.get("size"));
         if (item.path("hasOnlyKeepers").asBoolean() && item.path("isServing").asBoolean()) {
             row.put("reason", "only keepers have it open");

@@ -15,6 +15,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.StateType;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,7 @@ public final class StatusPicture {
                         || !sources.failedLinks().isEmpty()
                         || !sources.sickNodes().isEmpty()
                         || sources.nextStart().isPresent()
+                        || sources.ofStates().stream().anyMatch(StateType.Warning::stopsWork)
                         || sources.budget().isNearlyFull()
                         || sources.clients().isNearlyFull()
                         || sources.states().stream().anyMatch(StateUse::isNearlyFull)),

@@ -13,6 +13,7 @@ import io.totemic.memory.ClientBudget;
 import io.totemic.memory.StateUse;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.StateType;
 import io.totemic.totem.link.LinkStatus;
 import java.time.Duration;
 import java.util.List;
@@ -44,4 +45,5 @@ public record StatusSources(
         BudgetUse budget,
         List<StateUse> states,
         ClientBudget.Usage clients,
-        Optional<NextStart> nextStart) {}
+        Optional<NextStart> nextStart,
+        List<StateType.Warning> ofStates) {}

@@ -40,6 +40,7 @@ final class StatusWarnings {
             warnings.add(sources.clients().sentence());
         }
         sources.states().stream().filter(StateUse::isNearlyFull).forEach(state -> warnings.add(state.warning()));
+        sources.ofStates().forEach(warning -> warnings.add(warning.sentence()));
         sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");

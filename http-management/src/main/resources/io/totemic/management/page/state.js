@@ -1,9 +1,9 @@
-// The replicas, locks, leaders, roles and clients of the application, a page at a time.
+// The replicas, queues, locks, leaders, roles and clients of the application, a page at a time.
 
 import {byId, html} from "./dom.js";
 import {drawBudget, fill} from "./fill.js";
 import {fetchJson} from "./live.js";
-import {at} from "./words.js";
+import {at, length} from "./words.js";
 
 const ROWS = 20;
 
@@ -22,9 +22,10 @@ const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`)
 /** An embedded node opens this table by itself. */
 const tableName = (name) => (name === "totemic.default" ? "default" : name);
 
-function entries({size, counts, troubles}) {
-  const parts = Object.entries(counts)
-    .filter(([name, count]) => count > 0 || name === "consumers")
+/** The counts of a queue have a table of their own. */
+function entries({kind, size, counts, troubles}) {
+  const parts = Object.entries(kind === "queue" ? {} : counts)
+    .filter(([, count]) => count > 0)
     .map(([name, count]) =>
       html("span", troubles.includes(name) ? {class: "attention"} : {}, `${name} ${count.toLocaleString("en")}`),
     )
@@ -39,11 +40,11 @@ class PagedTable {
   #drawn = "";
 
   /** The first of the columns names a row. */
-  constructor(route, query, title, columns) {
+  constructor(route, query, title, columns, id = route) {
     this.route = route;
     this.query = query;
     this.columns = columns;
-    this.table = html("table", {id: route, class: "cards"});
+    this.table = html("table", {id, class: "cards"});
     this.back = html("button", {type: "button"}, "Previous page");
     this.forward = html("button", {type: "button"}, "Next page");
     this.back.onclick = () => this.#show(this.#cursors.slice(0, -1));
@@ -105,6 +106,47 @@ const replicas = new PagedTable("replicas", "&leaders=false", "Replicated state"
     usedBytes === null ? null : fill(usedBytes, limitBytes, refusals, dropsOldest),
   "Replica here": (replica) => (replica.isServing ? serves(replica) : waits(replica.reason)),
 });
+const number = (count) => (count === undefined ? null : count.toLocaleString("en"));
+const noted = (isTrouble, ...content) => html("span", isTrouble ? {class: "attention"} : {}, ...content);
+
+/** By the name of a queue, its totals of about the last minute. */
+const totals = new Map();
+
+/** Jobs put, done and failed in a second, from the totals that this page has seen. */
+function rates({name, counts}) {
+  if (counts.put === undefined) {
+    return null;
+  }
+  const now = {...counts, ms: performance.now()};
+  const seen = (totals.get(name) ?? []).filter((then) => now.ms - then.ms < 60_000 && then.put <= now.put);
+  totals.set(name, [...seen, now]);
+  const perSecond = (key) => Number(((1000 * (now[key] - seen[0][key])) / (now.ms - seen[0].ms)).toPrecision(2));
+  return ["put", "done", "failed"]
+    .map((key) => `${number(counts[key])} ${key}` + (seen.length > 0 && perSecond(key) > 0 ? ` (${perSecond(key)}/s)` : ""))
+    .join(", ");
+}
+
+const queues = new PagedTable(
+  "replicas",
+  "&kind=queue",
+  "Queues",
+  {
+    Name: (queue) => queue.name,
+    Waiting: ({counts}) => number(counts.waiting),
+    Ready: ({counts}) => noted(counts.unattended > 0, number(counts.ready)),
+    "Oldest ready": ({counts}) => (counts.ready > 0 ? length(1000 * counts.oldestSeconds) : null),
+    Claimed: ({counts}) => number(counts.claimed),
+    Dead: ({counts}) => noted(counts.dead > 0, number(counts.dead)),
+    Consumers: ({counts: {consumers, failing, unattended}}) =>
+      noted(failing + unattended > 0, number(consumers) + (failing > 0 ? `, ${failing} failing` : "")),
+    "Next run": ({counts: {nextRunSeconds, late}}) =>
+      nextRunSeconds === undefined && late === 0
+        ? null
+        : noted(late > 0, [nextRunSeconds && at(1000 * nextRunSeconds), late && `${late} late`].filter(Boolean).join(", ")),
+    Jobs: rates,
+  },
+  "queues",
+);
 const leaders = new PagedTable("leaders", "", "Leaders", {
   Name: (election) => election.name + (election.kind === "singleton" ? " (singleton)" : ""),
   Leader: (election) =>
@@ -150,5 +192,5 @@ replicas.section.firstChild.after(budget);
 export function drawState({status}) {
   names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
   drawBudget(budget, "All state together", status, "state");
-  [replicas, leaders, roles, locks, sessions].forEach((table) => table.refresh());
+  [replicas, queues, leaders, roles, locks, sessions].forEach((table) => table.refresh());
 }

@@ -330,7 +330,8 @@ final class StatusPageTest {
                         budget,
                         states,
                         clients,
-                        nextStart),
+                        nextStart,
+                        List.of()),
                 NOW_MS,
                 ZONE);
     }

@@ -22,7 +22,7 @@ final class RunningCallsTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
     private static final Call WRITE = new Call.CancelJob("mails", false, 2_000L, "s", "a");
-    private static final Call READ = new Call.CountJobs("mails", false, 2_000L, null);
+    private static final Call READ = new Call.CountJobs("mails", false, 2_000L, null, null);
 
     private record State(boolean isClosed) implements OpenState {
         @Override

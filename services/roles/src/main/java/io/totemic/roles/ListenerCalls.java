@@ -9,6 +9,7 @@ import io.totemic.replicated.Place;
 import io.totemic.roles.core.Duties.Outcome;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -29,6 +30,9 @@ final class ListenerCalls {
     private final Executor executor;
     private final Map<String, Active> active = new ConcurrentHashMap<>();
 
+    /** From {@code onStandby} until {@code onReleased} has returned. */
+    private final Set<String> engaged = ConcurrentHashMap.newKeySet();
+
     ListenerCalls(final String group, final Roles.Listener listener, final Executor executor) {
         this.group = group;
         this.listener = listener;
@@ -41,7 +45,12 @@ final class ListenerCalls {
                 .map(role -> role.lock.token());
     }
 
+    boolean isEngagedWith(final String work) {
+        return engaged.contains(work);
+    }
+
     void standBy(final String work, final Consumer<Outcome> then) {
+        engaged.add(work);
         executor.execute(() -> then.accept(call(work, () -> listener.onStandby(work))));
     }
 
@@ -63,7 +72,11 @@ final class ListenerCalls {
     }
 
     void release(final String work, final Consumer<Outcome> then) {
-        executor.execute(() -> then.accept(call(work, () -> listener.onReleased(work))));
+        executor.execute(() -> {
+            final Outcome outcome = call(work, () -> listener.onReleased(work));
+            engaged.remove(work);
+            then.accept(outcome);
+        });
     }
 
     private Outcome call(final String work, final Runnable method) {

@@ -21,12 +21,12 @@ final class OpenRoles {
 
     final TotemicNode node;
     final String group;
-    final SortedSet<String> workloads;
     final Redundancy redundancy;
     final ListenerCalls listener;
     final TableCalls locks;
     final PendingCalls calls = new PendingCalls();
 
+    volatile SortedSet<String> workloads;
     volatile TableCalls.Snapshot table = TableCalls.Snapshot.UNKNOWN;
 
     OpenRoles(

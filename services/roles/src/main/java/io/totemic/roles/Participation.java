@@ -18,6 +18,7 @@ import io.totemic.roles.core.Seat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -33,6 +34,7 @@ final class Participation {
     private final Effects<DutyEffect> effects = new Effects<>();
     private final Duties duties;
     private final PlanningGroup group;
+    private final Vacancies vacancies;
     private final Map<String, LockGrant> requests = new HashMap<>();
     private final AtomicBoolean isTableNew = new AtomicBoolean();
 
@@ -50,6 +52,7 @@ final class Participation {
                 effects);
         group = new PlanningGroup(open, joined, duties, () -> actor.tell(new RolesSignal.Sent()));
         table = open.locks;
+        vacancies = new Vacancies(open);
         table.watch(snapshot -> {
             open.table = snapshot;
             if (!isTableNew.getAndSet(true)) {
@@ -88,7 +91,12 @@ final class Participation {
             ticksSinceWarning++;
             duties.onTick();
             group.onTick();
+            vacancies.onTick(queues);
             bePresent();
+        } else if (signal instanceof RolesSignal.Relisted) {
+            final SortedSet<String> listed = open.workloads;
+            duties.onWorkloads(listed);
+            group.onWorkloads(listed);
         } else if (signal instanceof RolesSignal.Drain) {
             duties.drain();
         } else if (signal instanceof RolesSignal.End) {

@@ -15,6 +15,7 @@ import io.totemic.roles.core.RoleCodec;
 import io.totemic.roles.core.RoleMessage;
 import io.totemic.spi.NodeServices;
 import java.util.Optional;
+import java.util.SortedSet;
 
 /**
  * This node's part in the group in which offers and orders travel. One message is under way at a time, and the next is
@@ -24,7 +25,7 @@ final class PlanningGroup {
 
     private final OpenRoles open;
     private final Group<byte[]> group;
-    private final RoleMessage.Offer offer;
+    private RoleMessage.Offer offer;
     private final Duties duties;
     private final Planner planner;
     private final Runnable onSent;
@@ -91,6 +92,11 @@ final class PlanningGroup {
     void introduce() {
         isOfferDue = true;
         isConditionDue = true;
+    }
+
+    void onWorkloads(final SortedSet<String> listed) {
+        offer = open.redundancy.offerOf(listed);
+        isOfferDue = true;
     }
 
     void onTick() {

@@ -6,6 +6,7 @@ package io.totemic.roles;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Activities;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockQueues;
@@ -30,8 +31,10 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -114,6 +117,8 @@ public final class Roles implements AutoCloseable, OpenState {
         actor = open.node.services().spawn(RolesActor.create(open), "totemic-roles", ReplicaDispatcher.PROPS);
         open.calls.callBackOn(open.node.services().callbacks());
         open.calls.connect(actor, new RolesSignal.Attach(), OpenRoles.CLOSED);
+        final CompletableFuture<?> stopped = open.calls.whenStopped().toCompletableFuture();
+        open.node.services().activities().add(Activities.Kind.OFFICE, stopped::isDone, this::closeAsync);
     }
 
     /**
@@ -201,14 +206,43 @@ public final class Roles implements AutoCloseable, OpenState {
     }
 
     /**
+     * Lists further workloads on this node, such as new tenants, and returns at once. No running role is touched. Those
+     * that are listed already are ignored.
+     *
+     * @throws IllegalArgumentException if a name or their number is beyond the limits of {@link #open}
+     */
+    public void add(final Collection<String> workloads) {
+        relist(listed -> listed.addAll(workloads));
+    }
+
+    /**
+     * Takes these workloads off the list of this node, and returns at once. The listener gets {@code onReleased} for
+     * those that it has, and nodes that still list them take over.
+     */
+    public void remove(final Collection<String> workloads) {
+        relist(listed -> workloads.forEach(listed::remove));
+    }
+
+    private void relist(final Consumer<Set<String>> change) {
+        synchronized (open) {
+            final Set<String> listed = new TreeSet<>(open.workloads);
+            change.accept(listed);
+            if (!listed.equals(open.workloads)) {
+                open.workloads = checked(listed);
+                actor.tell(new RolesSignal.Relisted());
+            }
+        }
+    }
+
+    /**
      * The fencing token, if this node is certainly active for the workload at this moment. Sends nothing. It is there
      * when {@code onActive} is called, and gone before {@code onReleased} is. It is also empty while the quorum lease
      * of the node is not held, as after a pause of the process, of which the listener learns only later.
      *
-     * @throws IllegalArgumentException if this node has not listed the workload
+     * @throws IllegalArgumentException if this node does not list the workload, and its listener is done with it
      */
     public Optional<Place> token(final String work) {
-        if (!open.workloads.contains(work)) {
+        if (!open.workloads.contains(work) && !open.listener.isEngagedWith(work)) {
             throw new IllegalArgumentException("this node has not listed the workload " + work + " in " + open.group);
         }
         return open.listener.token(work);

@@ -35,6 +35,9 @@ sealed interface RolesSignal {
 
     record Returned(String workload, Duties.Outcome outcome) implements RolesSignal {}
 
+    /** The application has changed the workloads of this node. */
+    record Relisted() implements RolesSignal {}
+
     record Tick() implements RolesSignal {}
 
     record Drain(PendingCalls.Call<Done> call) implements RolesSignal {}

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockQueues;
 import io.totemic.lock.engine.LockType;
+import io.totemic.protocol.Shown;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.Content;
 import io.totemic.spi.OpenState;
@@ -94,6 +95,14 @@ public final class RolesType implements StateType {
     @Override
     public List<String> troubles() {
         return List.of("vacant");
+    }
+
+    @Override
+    public List<Warning> warnings(final String name, final Map<String, Long> counts) {
+        final long vacant = counts.getOrDefault("vacant", 0L);
+        final String sentence = "no node is active for " + vacant + " of the workloads of the roles " + Shown.text(name)
+                + "; see totemic data roles";
+        return vacant == 0 ? List.of() : List.of(new Warning(sentence, true));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.totemic.map.engine.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.queue.engine.QueueTarget;
+import io.totemic.queue.engine.ScheduleTarget;
 import io.totemic.quorum.core.TallyTarget;
 import io.totemic.replicated.engine.BackupTarget;
 import io.totemic.replicated.engine.core.ReplicaTarget;
@@ -72,6 +73,7 @@ public final class FuzzTargets {
         targets.put("map-sessions", MapTargets::sessions);
         targets.put("roles", RoleTarget::new);
         targets.put("queue", QueueTarget::new);
+        targets.put("schedule", ScheduleTarget::new);
         targets.put("topic-command", TopicTargets::commands);
         targets.put("topic-result", TopicTargets::results);
         targets.put("topic-state", TopicTargets::states);

@@ -7,6 +7,7 @@ package io.totemic.queue.core;
 import io.totemic.protocol.NodeId;
 import java.util.OptionalLong;
 import java.util.SortedSet;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -63,16 +64,20 @@ public record ClockReports(TreePMap<NodeId, Reading> byNode, int majority) {
             // The clock was set back, so the report must no longer count.
             return OptionalLong.of(0);
         }
-        if (!jobs.in(Phase.STARTING).isEmpty()
-                && (last == null
-                        || last.sequence < jobs.in(Phase.STARTING).last().rank()
-                        || nowMs - last.ms >= CLOSE_MS / 2)) {
+        if (Stream.of(Phase.STARTING, Phase.UNDATED)
+                .map(jobs::in)
+                .anyMatch(undated -> needsReport(undated, last, nowMs))) {
             return OptionalLong.of(0);
         }
-        final SortedSet<StoredJob> later =
-                last == null ? jobs.in(Phase.TIMED) : jobs.from(Phase.TIMED, last.ms + 1, "");
-        return later.isEmpty()
-                ? OptionalLong.empty()
-                : OptionalLong.of(Math.max(nowMs, later.first().rank()) - nowMs);
+        return Stream.of(Phase.TIMED, Phase.EXPIRING)
+                .map(phase -> last == null ? jobs.in(phase) : jobs.from(phase, last.ms + 1, ""))
+                .filter(later -> !later.isEmpty())
+                .mapToLong(later -> Math.max(nowMs, later.first().rank()) - nowMs)
+                .min();
+    }
+
+    private static boolean needsReport(final SortedSet<StoredJob> undated, final Reading last, final long nowMs) {
+        return !undated.isEmpty()
+                && (last == null || last.sequence < undated.last().rank() || nowMs - last.ms >= CLOSE_MS / 2);
     }
 }

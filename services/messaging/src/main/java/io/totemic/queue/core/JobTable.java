@@ -9,28 +9,62 @@ import io.totemic.protocol.Invariants;
 import java.util.EnumMap;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /** The jobs of a queue, by id and by phase. Immutable; each operation takes logarithmic time. */
 public final class JobTable {
 
-    public static final JobTable EMPTY = new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), 0, Padding.NONE);
+    public static final JobTable EMPTY =
+            new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), Subsets.NONE, 0, Padding.NONE);
 
     private static final TreePSet<StoredJob> NO_JOBS = TreePSet.empty(StoredJob.BY_RANK);
 
+    /** The ids of the jobs that are dead, that are repeated, and that are claimed although they are suspects. */
+    private record Subsets(TreePSet<String> dead, TreePSet<String> repeated, TreePSet<String> runningSuspects) {
+
+        static final Subsets NONE = new Subsets(TreePSet.empty(), TreePSet.empty(), TreePSet.empty());
+
+        Subsets replace(final StoredJob before, final StoredJob after) {
+            return new Subsets(
+                    replace(dead, before, after, job -> job.phase().isDead()),
+                    replace(repeated, before, after, job -> job.repetition() != null),
+                    replace(
+                            runningSuspects,
+                            before,
+                            after,
+                            job -> job.holder() != null && job.trail().isSuspect()));
+        }
+
+        private static TreePSet<String> replace(
+                final TreePSet<String> ids,
+                final StoredJob before,
+                final StoredJob after,
+                final Predicate<StoredJob> test) {
+            if (after != null && test.test(after)) {
+                return ids.plus(after.id());
+            }
+            return before != null && test.test(before) ? ids.minus(before.id()) : ids;
+        }
+    }
+
     private final TreePMap<String, StoredJob> byId;
     private final EnumMap<Phase, TreePSet<StoredJob>> byPhase;
+    private final Subsets subsets;
     private final long bytes;
     private final Padding padding;
 
     private JobTable(
             final TreePMap<String, StoredJob> byId,
             final EnumMap<Phase, TreePSet<StoredJob>> byPhase,
+            final Subsets subsets,
             final long bytes,
             final Padding padding) {
         this.byId = byId;
         this.byPhase = byPhase;
+        this.subsets = subsets;
         this.bytes = bytes;
         this.padding = padding;
     }
@@ -47,6 +81,32 @@ public final class JobTable {
     /** The jobs of a phase from this rank and id on. */
     public SortedSet<StoredJob> from(final Phase phase, final long rank, final String id) {
         return in(phase).tailSet(StoredJob.position(rank, id), true);
+    }
+
+    public int deadCount() {
+        return subsets.dead.size();
+    }
+
+    /** The dead jobs from this id on. */
+    public Stream<StoredJob> deadFrom(final String id) {
+        return subsets.dead.tailSet(id, true).stream().map(byId::get);
+    }
+
+    /** The repeated jobs from this id on. */
+    public Stream<StoredJob> repeatedFrom(final String id) {
+        return subsets.repeated.tailSet(id, true).stream().map(byId::get);
+    }
+
+    Stream<StoredJob> runningSuspects() {
+        return subsets.runningSuspects.stream().map(byId::get);
+    }
+
+    /** Whether any job waits for the wall clocks. */
+    boolean needsWallClock() {
+        return !in(Phase.TIMED).isEmpty()
+                || !in(Phase.STARTING).isEmpty()
+                || !in(Phase.UNDATED).isEmpty()
+                || !in(Phase.EXPIRING).isEmpty();
     }
 
     /** The first job of a phase if its rank is at most {@code rank}, else null. */
@@ -92,6 +152,6 @@ public final class JobTable {
             inPhases += jobs.size();
         }
         Invariants.check(inPhases == nextById.size(), "each job must be in exactly one phase");
-        return new JobTable(nextById, next, nextBytes, nextPadding);
+        return new JobTable(nextById, next, subsets.replace(before, after), nextBytes, nextPadding);
     }
 }

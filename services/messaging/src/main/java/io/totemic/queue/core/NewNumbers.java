@@ -36,16 +36,17 @@ public final class NewNumbers {
                     consumer.id(),
                     consumer.slots(),
                     consumer.isLeaving(),
-                    consumer.policy(),
+                    consumer.terms(),
                     consumer.servedAt(),
-                    TreePMap.from(claims)));
+                    TreePMap.from(claims),
+                    consumer.conduct()));
         }
-        return new QueueState(
-                jobs, consumers, state.clocks(), state.sequence(), state.limitBytes(), state.tick(), state.starts());
+        return state.with(jobs, consumers);
     }
 
     private static StoredJob renumbered(final StoredJob job, final UnaryOperator<Place> places) {
         final StoredJob.Holder holder = job.holder();
+        final String follower = job.trail().follower();
         return new StoredJob(
                 idOf(job.id(), places),
                 job.value(),
@@ -57,7 +58,10 @@ public final class NewNumbers {
                 job.repetition(),
                 holder == null
                         ? null
-                        : new StoredJob.Holder(holder.consumer(), places.apply(holder.token()), holder.readyRank()));
+                        : new StoredJob.Holder(holder.consumer(), places.apply(holder.token()), holder.readyRank()),
+                // No handler knows a token by its new number, and the old one may be given again.
+                job.trail().withLastToken(null).withFollower(follower == null ? null : idOf(follower, places)),
+                job.detail());
     }
 
     /** An id that the queue has chosen is the place of the job. Any other id stays as it is. */

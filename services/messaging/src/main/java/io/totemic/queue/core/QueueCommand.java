@@ -4,10 +4,10 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
-import io.totemic.queue.data.RetryPolicy;
 import java.util.List;
 
 /** What the replicas of a queue apply in one order. */
@@ -29,8 +29,9 @@ public sealed interface QueueCommand {
      * A consumer of the sender takes so many jobs at a time. The end of one that is leaving costs no attempt.
      *
      * @param seenSlots those in the state that the sender saw. Slots that lost claims have taken since then stay taken.
+     * @param ended those of its {@linkplain Conduct#overdue overdue} jobs that it does not run any more
      */
-    record Offer(long consumer, int slots, int seenSlots, boolean isLeaving, RetryPolicy policy)
+    record Offer(long consumer, int slots, int seenSlots, boolean isLeaving, ConsumerTerms terms, List<String> ended)
             implements QueueCommand {}
 
     /** Removes a consumer of the sender, and takes its jobs back. */
@@ -49,11 +50,7 @@ public sealed interface QueueCommand {
 
     record Tick(long number) implements QueueCommand {}
 
-    record Settlement(JobClaim claim, Ending ending, String error) {
-        public Settlement {
-            error = NewJob.shortened(error);
-        }
-    }
+    record Settlement(JobClaim claim, JobEnd how) {}
 
     /** Counts only while the job is unplanned with this rank. */
     record Occurrence(String id, long rank, long atMs) {}

@@ -4,6 +4,8 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.RetryPolicy;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.core.Starts;
 import io.totemic.replicated.engine.core.Timed;
 
@@ -12,6 +14,7 @@ import io.totemic.replicated.engine.core.Timed;
  *
  * @param sequence grows with everything that needs an order within one command
  * @param limitBytes the limit that the last new job has carried
+ * @param tally null while the queue follows the first edition of the rules
  * @param starts only paces the ticks of this node, and is not stored
  */
 public record QueueState(
@@ -21,27 +24,48 @@ public record QueueState(
         long sequence,
         long limitBytes,
         long tick,
-        Starts starts)
+        Tally tally,
+        Starts starts,
+        Notices notices)
         implements Timed {
 
-    public static final QueueState EMPTY =
-            new QueueState(JobTable.EMPTY, ConsumerTable.EMPTY, ClockReports.NONE, 0, 0, 0, Starts.NONE);
+    public static final QueueState EMPTY = new QueueState(
+            JobTable.EMPTY, ConsumerTable.EMPTY, ClockReports.NONE, 0, 0, 0, null, Starts.NONE, Notices.NONE);
 
-    private static final long CONSUMER_BYTES = 256;
     private static final long CLAIM_BYTES = 112;
 
+    public boolean isSecondEdition() {
+        return tally != null;
+    }
+
+    /** A claim without a limit needs no ticks. */
     @Override
     public boolean isTimed() {
-        return !jobs.in(Phase.DELAYED).isEmpty() || !jobs.in(Phase.CLAIMED).isEmpty();
+        return !jobs.in(Phase.DELAYED).isEmpty()
+                || jobs.firstUpTo(Phase.CLAIMED, tick + RetryPolicy.UNLIMITED / 2) != null
+                || !jobs.in(Phase.ORPHANED).isEmpty()
+                || !jobs.in(Phase.FOLLOWING).isEmpty()
+                || !jobs.in(Phase.HELD_BACK).isEmpty()
+                || consumers.isAnyRestingAt(tick);
     }
 
     public boolean needsWallClock() {
-        return !jobs.in(Phase.TIMED).isEmpty() || !jobs.in(Phase.STARTING).isEmpty();
+        return jobs.needsWallClock();
     }
 
     /** The memory of consumers and their claims, which the limit of the queue does not count. */
     public long consumerBytes() {
-        return CONSUMER_BYTES * consumers.byId().size()
-                + CLAIM_BYTES * jobs.in(Phase.CLAIMED).size();
+        return consumers.bytes() + CLAIM_BYTES * jobs.in(Phase.CLAIMED).size();
+    }
+
+    /** The state as an older build gets it. The round that follows the transfer makes all replicas go back too. */
+    public QueueState inFirstEdition() {
+        final Step step = new Step(this, Place.NONE);
+        step.chooseEdition(false);
+        return step.toState();
+    }
+
+    public QueueState with(final JobTable otherJobs, final ConsumerTable otherConsumers) {
+        return new QueueState(otherJobs, otherConsumers, clocks, sequence, limitBytes, tick, tally, starts, notices);
     }
 }

@@ -4,10 +4,14 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import org.pcollections.TreePMap;
 
 /**
@@ -20,14 +24,51 @@ public record StoredConsumer(
         ConsumerId id,
         int slots,
         boolean isLeaving,
-        RetryPolicy policy,
+        ConsumerTerms terms,
         long servedAt,
-        TreePMap<String, Place> claims) {
+        TreePMap<String, Place> claims,
+        Conduct conduct) {
 
     static final Comparator<StoredConsumer> LEAST_BUSY_FIRST = Comparator.<StoredConsumer>comparingInt(
                     consumer -> consumer.claims.size())
             .thenComparingLong(StoredConsumer::servedAt)
             .thenComparing(StoredConsumer::id);
+
+    private static final long OWN_BYTES = 256;
+    private static final long ITEM_BYTES = 112;
+
+    public RetryPolicy policy() {
+        return terms.policy();
+    }
+
+    /** Its memory without that of its claims. */
+    long bytes() {
+        long bytes = OWN_BYTES + ITEM_BYTES * conduct.overdue().size();
+        for (final Declaration each : Objects.requireNonNullElse(terms.repeats(), List.<Declaration>of())) {
+            bytes += ITEM_BYTES
+                    + StoredJob.bytesOf(each.id())
+                    + StoredJob.bytesOf(each.schedule())
+                    + each.value().length();
+        }
+        return bytes;
+    }
+
+    /** Whether it takes jobs, now or when one of its handlers has ended. */
+    boolean isWorking() {
+        return slots > 0 && !isLeaving;
+    }
+
+    boolean isSound() {
+        return isWorking() && !conduct.isFailing();
+    }
+
+    StoredConsumer with(final Conduct next) {
+        return new StoredConsumer(id, slots, isLeaving, terms, servedAt, claims, next);
+    }
+
+    StoredConsumer inFirstEdition() {
+        return new StoredConsumer(id, slots, isLeaving, terms.basic(), servedAt, claims, Conduct.NONE);
+    }
 
     boolean hasRoom() {
         return claims.size() < slots;
@@ -38,12 +79,19 @@ public record StoredConsumer(
     }
 
     public StoredConsumer with(final JobClaim claim, final long sequence) {
-        return new StoredConsumer(id, slots, isLeaving, policy, sequence, claims.plus(claim.id(), claim.token()));
+        return new StoredConsumer(
+                id, slots, isLeaving, terms, sequence, claims.plus(claim.id(), claim.token()), conduct);
     }
 
     /** A handler that may still run keeps its slot, until the consumer offers that again. */
     StoredConsumer without(final String job, final boolean mayStillRun) {
         return new StoredConsumer(
-                id, mayStillRun ? Math.max(0, slots - 1) : slots, isLeaving, policy, servedAt, claims.minus(job));
+                id,
+                mayStillRun ? Math.max(0, slots - 1) : slots,
+                isLeaving,
+                terms,
+                servedAt,
+                claims.minus(job),
+                conduct);
     }
 }

@@ -6,15 +6,17 @@ package io.totemic.queue.core;
 
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.JobClaim;
-import io.totemic.queue.data.RetryPolicy;
+import io.totemic.queue.data.JobEnd;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One consumer on its own node. It compares its handlers with each state that the replica shows, so it needs no event
@@ -27,7 +29,7 @@ import java.util.Optional;
  * (none)    claimed otherwise              SETTLING    settle as returned
  * RUNNING   the handler ends               SETTLING    settle as the handler says
  * RUNNING   claim gone, or node cut off    LOST        lose
- * LOST      the handler ends               SETTLING    settle as returned
+ * LOST      the handler ends               SETTLING    settle as done if it has done all its work, else as returned
  * SETTLING  the replicas have answered     (none)
  * </pre>
  */
@@ -53,7 +55,7 @@ public final class Worker {
     }
 
     private final long number;
-    private final RetryPolicy policy;
+    private final ConsumerTerms terms;
     private final Effects out;
     private final Map<JobClaim, Stage> stages = new LinkedHashMap<>();
     private int slots;
@@ -63,10 +65,10 @@ public final class Worker {
     private boolean isRegistered;
     private boolean isAdopting;
 
-    public Worker(final long number, final int slots, final RetryPolicy policy, final Effects out) {
+    public Worker(final long number, final int slots, final ConsumerTerms terms, final Effects out) {
         this.number = number;
         this.slots = slots;
-        this.policy = policy;
+        this.terms = terms;
         this.out = out;
     }
 
@@ -86,7 +88,10 @@ public final class Worker {
         }
         isAdopting = false;
         if (!isAnnouncing) {
-            announcement(stored, isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
+            announcement(
+                            stored,
+                            state.isSecondEdition() ? terms : terms.basic(),
+                            isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
                     .ifPresent(command -> {
                         isAnnouncing = true;
                         out.announce(command);
@@ -105,7 +110,7 @@ public final class Worker {
         for (final StoredJob job : fresh) {
             if (!isAdopting && (isClosed || handlers >= slots)) {
                 RareBranch.CLAIM_WITHOUT_A_FREE_SLOT.reach();
-                settle(job.claim(), Ending.RETURNED, "");
+                settle(job.claim(), JobEnd.RETURNED);
             } else {
                 handlers++;
                 stages.put(job.claim(), Stage.RUNNING);
@@ -114,17 +119,33 @@ public final class Worker {
         }
     }
 
-    private Optional<QueueCommand> announcement(final StoredConsumer stored, final int offered) {
+    private Optional<QueueCommand> announcement(
+            final StoredConsumer stored, final ConsumerTerms storable, final int offered) {
         if (isClosed && stored == null) {
             return Optional.empty();
         }
         if (isClosed && stages.isEmpty()) {
             return Optional.of(new QueueCommand.Withdraw(number));
         }
-        return stored != null && stored.slots() == offered && stored.isLeaving() == isClosed
+        final List<String> ended =
+                stored == null ? List.of() : endedOf(stored.conduct().overdue());
+        final boolean isKnown = stored != null
+                && stored.slots() == offered
+                && stored.isLeaving() == isClosed
+                && stored.terms().equals(storable);
+        return isKnown && ended.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new QueueCommand.Offer(number, offered, stored == null ? 0 : stored.slots(), isClosed, policy));
+                : Optional.of(new QueueCommand.Offer(
+                        number, offered, stored == null ? 0 : stored.slots(), isClosed, terms, ended));
+    }
+
+    /** A job counts as running until it is settled, or it could come back before its late success is known. */
+    private List<String> endedOf(final Set<String> overdue) {
+        if (overdue.isEmpty()) {
+            return List.of();
+        }
+        final Set<String> running = stages.keySet().stream().map(JobClaim::id).collect(Collectors.toSet());
+        return overdue.stream().filter(id -> !running.contains(id)).toList();
     }
 
     /** Other nodes may have given the jobs to other consumers. */
@@ -139,15 +160,15 @@ public final class Worker {
         }
     }
 
-    /** A handler that was told of a loss may have returned early, so its word acknowledges nothing. */
-    public void onHandled(final JobClaim claim, final Ending ending, final String error) {
+    /** A handler that was told of a loss may have returned early, so only whole work acknowledges the job. */
+    public void onHandled(final JobClaim claim, final JobEnd how) {
         handlers--;
-        settle(claim, stages.get(claim) == Stage.LOST ? Ending.RETURNED : ending, error);
+        settle(claim, stages.get(claim) == Stage.LOST && !how.isWhole() ? JobEnd.RETURNED : how);
     }
 
-    private void settle(final JobClaim claim, final Ending ending, final String error) {
+    private void settle(final JobClaim claim, final JobEnd how) {
         stages.put(claim, Stage.SETTLING);
-        out.settle(new QueueCommand.Settlement(claim, ending, error));
+        out.settle(new QueueCommand.Settlement(claim, how));
     }
 
     public void onSettled(final JobClaim claim) {

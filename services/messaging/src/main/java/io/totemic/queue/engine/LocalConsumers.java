@@ -4,16 +4,20 @@
  */
 package io.totemic.queue.engine;
 
+import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.core.ConsumerId;
+import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
 import io.totemic.queue.core.Worker;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.ReplicatedService;
@@ -27,7 +31,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * The {@link Worker}s of one node, or of one of its guests, with their deliveries. Their settlements go out in batches.
@@ -35,16 +41,18 @@ import java.util.stream.Stream;
  */
 final class LocalConsumers {
 
+    private static final Logger QUEUE = NodeLoggers.get("totemic.QUEUE");
     private static final int BATCH_MAX = 512;
 
     private final class Local implements Worker.Effects, Delivery.Line {
         private final QueueSignal.Consume wish;
         private final Worker worker;
         private boolean isAdopting;
+        private boolean hasWarned;
 
         Local(final QueueSignal.Consume wish) {
             this.wish = wish;
-            worker = new Worker(wish.consumer(), wish.slots(), wish.policy(), this);
+            worker = new Worker(wish.consumer(), wish.slots(), wish.terms(), this);
             isAdopting = wish.isAdopted();
             if (isAdopting) {
                 worker.adopt();
@@ -53,6 +61,12 @@ final class LocalConsumers {
 
         void onState(final QueueState state, final GroupMember member) {
             worker.onState(state, member);
+            if (!state.isSecondEdition() && !hasWarned && needsSecondEdition(wish.terms())) {
+                hasWarned = true;
+                QUEUE.warn(
+                        "A consumer declares repeated jobs, lets dead jobs expire, or sets the pause after a loss. That"
+                                + " has no effect until all nodes are upgraded");
+            }
             if (isAdopting) {
                 isAdopting = false;
                 wish.receiver().onAdopted();
@@ -70,6 +84,7 @@ final class LocalConsumers {
                             job.attempts(),
                             job.dueMs(),
                             () -> Timekeeper.skippedBy(job),
+                            job.trail().context(),
                             verdict,
                             this));
         }
@@ -91,8 +106,8 @@ final class LocalConsumers {
         }
 
         @Override
-        public void end(final JobClaim claim, final Ending ending, final String error) {
-            self.accept(new QueueSignal.Handled(wish.consumer(), claim, ending, error));
+        public void end(final JobClaim claim, final JobEnd how) {
+            self.accept(new QueueSignal.Handled(wish.consumer(), claim, how));
         }
 
         @Override
@@ -119,6 +134,10 @@ final class LocalConsumers {
         this.send = send;
     }
 
+    private static boolean needsSecondEdition(final ConsumerTerms terms) {
+        return terms.repeats() != null || !terms.policy().equals(terms.policy().basic());
+    }
+
     private void add(final QueueSignal.Consume wish) {
         byNumber.put(wish.consumer(), new Local(wish));
     }
@@ -126,7 +145,7 @@ final class LocalConsumers {
     /** Handles the message if it concerns a consumer. */
     void on(final QueueSignal message) {
         if (message instanceof QueueSignal.Handled handled) {
-            worker(handled.consumer()).orElseThrow().onHandled(handled.claim(), handled.ending(), handled.error());
+            worker(handled.consumer()).orElseThrow().onHandled(handled.claim(), handled.how());
         } else if (message instanceof QueueSignal.Answered answered) {
             onAnswered(answered.command(), answered.result());
         } else if (message instanceof QueueSignal.Consume consume) {
@@ -158,16 +177,29 @@ final class LocalConsumers {
                 .subMap(new ConsumerId(member, 0), new ConsumerId(member, Long.MAX_VALUE))
                 .keySet()) {
             if (!byNumber.containsKey(id.number())) {
-                add(new QueueSignal.Consume(id.number(), 0, RetryPolicy.DEFAULT, false, none -> {}, () -> {}));
+                add(new QueueSignal.Consume(
+                        id.number(), 0, ConsumerTerms.of(RetryPolicy.DEFAULT), false, none -> {}, () -> {}));
                 byNumber.get(id.number()).worker.close();
             }
         }
+        // The offer of a node that was cut off wakes its jobs, so a late success must come first.
+        sendSettlements(settlement -> Optional.ofNullable(
+                        state.jobs().byId().get(settlement.claim().id()))
+                .filter(job -> job.phase() == Phase.ORPHANED)
+                .isPresent());
         byNumber.values().forEach(local -> local.onState(state, member));
-        for (int from = 0; from < unsent.size(); from += BATCH_MAX) {
-            send.accept(new QueueCommand.Settle(
-                    List.copyOf(unsent.subList(from, Math.min(unsent.size(), from + BATCH_MAX)))));
+        sendSettlements(settlement -> true);
+    }
+
+    private void sendSettlements(final Predicate<QueueCommand.Settlement> isDue) {
+        if (unsent.isEmpty()) {
+            return;
         }
-        unsent.clear();
+        final List<QueueCommand.Settlement> due = unsent.stream().filter(isDue).toList();
+        unsent.removeIf(isDue);
+        for (int from = 0; from < due.size(); from += BATCH_MAX) {
+            send.accept(new QueueCommand.Settle(due.subList(from, Math.min(due.size(), from + BATCH_MAX))));
+        }
     }
 
     void forgetClosed() {
@@ -200,7 +232,7 @@ final class LocalConsumers {
         final Local local = settlers.remove(settlement.claim());
         local.worker.onSettled(settlement.claim());
         final CompletableFuture<Boolean> verdict = verdicts.remove(settlement.claim());
-        if (verdict != null && (!isAccepted || settlement.ending() == Ending.DONE)) {
+        if (verdict != null && (!isAccepted || settlement.how().ending() == Ending.DONE)) {
             verdict.complete(isAccepted);
         }
         local.wish.receiver().onSettled(settlement.claim());

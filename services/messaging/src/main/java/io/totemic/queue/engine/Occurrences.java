@@ -4,25 +4,20 @@
  */
 package io.totemic.queue.engine;
 
-import com.cronutils.model.CronType;
-import com.cronutils.model.definition.CronDefinitionBuilder;
-import com.cronutils.model.time.ExecutionTime;
-import com.cronutils.parser.CronParser;
 import io.totemic.queue.Schedule;
+import io.totemic.queue.data.CronTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Computes the instants of a {@link Schedule} from its text. Only nodes do that, so clients need no cron library. */
+/** Computes the instants of a {@link Schedule} from its text. */
 sealed interface Occurrences {
 
     /** Stands for an occurrence that never comes. */
@@ -44,16 +39,11 @@ sealed interface Occurrences {
                 return new Periodic(period.toMillis());
             }
             if (words.length == 3 && words[0].equals("cron")) {
-                return ByCalendar.parse(words[2], ZoneId.of(words[1]));
+                return new ByCalendar(
+                        CronTimes.parse(words[2]), ZoneId.of(words[1]).getRules());
             }
         } catch (final RuntimeException wrong) {
             throw new IllegalArgumentException("the schedule \"" + text + "\" is wrong: " + wrong.getMessage(), wrong);
-        } catch (final LinkageError unusable) {
-            // Pekko would end the process for this error.
-            throw new IllegalArgumentException(
-                    "the schedule \"" + text + "\" needs com.cronutils:cron-utils 9.2, which this node cannot load: "
-                            + unusable,
-                    unusable);
         }
         throw new IllegalArgumentException(
                 "the schedule is \"" + text + "\", must be like \"every PT1M\" or \"cron Europe/Berlin 0 6 * * *\"");
@@ -71,64 +61,23 @@ sealed interface Occurrences {
         }
     }
 
-    /** The library sees only local times, because it would leave out a time that summer time skips. */
-    record ByCalendar(ExecutionTime times, ZoneRules zone, boolean isEachHour) implements Occurrences {
+    /** Turns local times into instants, also where summer time skips or repeats them. */
+    record ByCalendar(CronTimes times, ZoneRules zone) implements Occurrences {
 
-        private static final int CRONTAB_FIELDS = 5;
-        private static final int HOUR_FROM_END = 4;
         private static final int COUNT_MAX = 1_000;
-        private static final Map<String, String> NICKNAMES = Map.of(
-                "@hourly",
-                "0 * * * *",
-                "@daily",
-                "0 0 * * *",
-                "@midnight",
-                "0 0 * * *",
-                "@weekly",
-                "0 0 * * 0",
-                "@monthly",
-                "0 0 1 * *",
-                "@yearly",
-                "0 0 1 1 *",
-                "@annually",
-                "0 0 1 1 *");
-        private static final CronParser CRONTAB =
-                new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
-        private static final CronParser SPRING =
-                new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.SPRING53));
-
-        static ByCalendar parse(final String text, final ZoneId zone) {
-            final String expression = NICKNAMES.getOrDefault(text, text);
-            final String[] fields = expression.split(" ", -1);
-            if (fields.length != CRONTAB_FIELDS && fields.length != CRONTAB_FIELDS + 1) {
-                throw new IllegalArgumentException(
-                        "a cron expression must have five fields, or six with seconds first");
-            }
-            final CronParser parser = fields.length == CRONTAB_FIELDS ? CRONTAB : SPRING;
-            return new ByCalendar(
-                    ExecutionTime.forCron(parser.parse(expression)),
-                    zone.getRules(),
-                    fields[fields.length - HOUR_FROM_END].equals("*"));
-        }
 
         @Override
         public long next(final long anchorMs, final long afterMs) {
             final Instant after = Instant.ofEpochMilli(afterMs).truncatedTo(ChronoUnit.SECONDS);
-            return (isEachHour ? nextAtUsualRate(after.plusSeconds(1)) : nextOnce(after))
+            return (times.isEachHour() ? nextAtUsualRate(after.plusSeconds(1)) : nextOnce(after))
                     .map(Instant::toEpochMilli)
                     .orElse(NEVER);
-        }
-
-        private Optional<LocalDateTime> nextLocal(final LocalDateTime after) {
-            return times.nextExecution(after.atZone(ZoneOffset.UTC))
-                    .map(ZonedDateTime::toLocalDateTime)
-                    .filter(after::isBefore);
         }
 
         private Optional<Instant> nextAtUsualRate(final Instant from) {
             final ZoneOffset offset = zone.getOffset(from);
             final ZoneOffsetTransition change = zone.nextTransition(from);
-            return nextLocal(LocalDateTime.ofInstant(from.minusSeconds(1), offset))
+            return times.after(LocalDateTime.ofInstant(from.minusSeconds(1), offset))
                     .map(local -> local.toInstant(offset))
                     .flatMap(next -> change == null || next.isBefore(change.getInstant())
                             ? Optional.of(next)
@@ -139,7 +88,7 @@ sealed interface Occurrences {
             final LocalDateTime local = LocalDateTime.ofInstant(after, zone.getOffset(after));
             final ZoneOffsetTransition overlap = zone.getTransition(local);
             final boolean isSecondPass = overlap != null && !after.isBefore(overlap.getInstant());
-            return nextLocal(isSecondPass ? overlap.getDateTimeBefore().minusSeconds(1) : local)
+            return times.after(isSecondPass ? overlap.getDateTimeBefore().minusSeconds(1) : local)
                     .map(this::firstInstantOf);
         }
 

@@ -15,27 +15,26 @@ import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueEngine;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
-import io.totemic.queue.core.JobTable;
-import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
-import io.totemic.queue.data.RetryPolicy;
-import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.engine.Draft;
+import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.GuestCall;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.Visit;
+import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,8 +51,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class ProxyQueue implements QueueStore, OpenState {
 
     private static final int CONSUMERS_MAX = 1_024;
-    private static final int PAGE_BYTES = 256 * 1024;
-    private static final int PAGE_JOBS = 1_000;
 
     /** A consumer on this node. */
     public interface Consumption extends Subscription {
@@ -66,6 +63,11 @@ public final class ProxyQueue implements QueueStore, OpenState {
     private final Set<GuestConsumer> ofGuests = ConcurrentHashMap.newKeySet();
     private final QueueMachine machine;
     private final InstantSource clock;
+    private final Duration timeout;
+
+    /** By their ids, the repeated jobs that wait for the queue to begin, and that no later call has overruled. */
+    private final Map<String, NewJob> declaring = new ConcurrentHashMap<>();
+
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final ActorRef<QueueSignal> actor;
     private final Semaphore consumers = new Semaphore(CONSUMERS_MAX);
@@ -76,11 +78,13 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     ProxyQueue(final TotemicNode node, final String group, final QueueEngine.Choices<?> settings) {
         final NodeServices services = NodeServices.of(node);
+        clock = settings.clock().orElseGet(() -> services.resources().wallClock());
+        timeout = settings.timeout();
         machine = new QueueMachine(
                 new StateLimit(
                         services.budget(), group, settings.limitBytes(), "queue", "QueueSettings.withLimitBytes"),
-                settings.codec());
-        clock = settings.clock().orElseGet(() -> services.resources().wallClock());
+                settings.codec(),
+                clock);
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
                 .durable();
         replica = new ReplicatedService<>(
@@ -88,7 +92,9 @@ public final class ProxyQueue implements QueueStore, OpenState {
                 ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),
                 this::onChange);
         actor = services.spawn(
-                QueueActor.create(node, replica, clock, isReviewDue), "totemic-queue", ReplicaDispatcher.PROPS);
+                QueueActor.create(node, KIND.nameOf(group), replica, clock, isReviewDue),
+                "totemic-queue",
+                ReplicaDispatcher.PROPS);
         actor.tell(new QueueSignal.Review());
         whenStopped().thenRun(() -> actor.tell(new QueueSignal.Stopped()));
         if (settings.limitBytes() != QueueSettings.LIMIT_BYTES) {
@@ -121,17 +127,50 @@ public final class ProxyQueue implements QueueStore, OpenState {
     }
 
     @Override
-    public CompletionStage<Optional<Place>> put(final NewJob job) {
-        return put(job, Optional.empty());
+    public CompletionStage<Placed> put(final NewJob job) {
+        if (job.schedule() == null) {
+            return put(job, Optional.empty());
+        }
+        final CompletableFuture<Placed> declared = new CompletableFuture<>();
+        declaring.put(job.id(), job);
+        declare(job, declared);
+        return declared;
     }
 
-    CompletionStage<Optional<Place>> put(final NewJob job, final Optional<GuestCall> guest) {
-        try {
-            if (job.schedule() != null
-                    && Occurrences.parse(job.schedule()).next(0, clock.millis()) == Occurrences.NEVER) {
-                throw new IllegalArgumentException("the schedule \"" + job.schedule() + "\" is never due");
+    /** In the deploy that adds a queue, the first instance may have to wait for the others for any length of time. */
+    private void declare(final NewJob job, final CompletableFuture<Placed> declared) {
+        final long sentMs = clock.millis();
+        put(job, Optional.empty()).whenComplete((placed, failure) -> {
+            final boolean isWorthRepeating = failure != null
+                    && failure.getCause() instanceof NotDoneException notDone
+                    && notDone.reason() == Reason.NOT_READY
+                    && replica.latest().map(Observation::isNew).orElse(true)
+                    // With too many calls pending, the refusal comes at once.
+                    && clock.millis() - sentMs >= timeout.toMillis() / 2;
+            if (isWorthRepeating && !declared.isDone() && declareAgain(job, declared)) {
+                return;
             }
-        } catch (final RuntimeException wrong) {
+            declaring.remove(job.id(), job);
+            if (failure == null) {
+                declared.complete(placed);
+            } else {
+                declared.completeExceptionally(failure);
+            }
+        });
+    }
+
+    private boolean declareAgain(final NewJob job, final CompletableFuture<Placed> declared) {
+        final boolean isWanted = job.equals(declaring.get(job.id()));
+        if (isWanted) {
+            declare(job, declared);
+        }
+        return isWanted;
+    }
+
+    CompletionStage<Placed> put(final NewJob job, final Optional<GuestCall> guest) {
+        try {
+            Optional.ofNullable(job.schedule()).ifPresent(Occurrences::parse);
+        } catch (final IllegalArgumentException wrong) {
             return CompletableFuture.failedFuture(
                     new CompletionException(new NotDoneException(Reason.REFUSED, String.valueOf(wrong.getMessage()))));
         }
@@ -145,15 +184,19 @@ public final class ProxyQueue implements QueueStore, OpenState {
                 .thenApply(this::placeOf);
     }
 
-    private Optional<Place> placeOf(final QueueResult result) {
+    private Placed placeOf(final QueueResult result) {
         if (result instanceof QueueResult.Full full) {
             throw new NotDoneException(Reason.FULL, machine.limit().onFull(full.bytes()));
         }
-        return result instanceof QueueResult.Added added ? Optional.of(added.place()) : Optional.empty();
+        if (result instanceof QueueResult.Added added) {
+            return new Placed(added.place(), added.found());
+        }
+        return new Placed(null, result instanceof QueueResult.Taken taken ? taken.found() : null);
     }
 
     @Override
     public CompletionStage<Boolean> cancel(final String id) {
+        declaring.remove(id);
         return change(id, new QueueCommand.Cancel(id), Optional.empty());
     }
 
@@ -169,33 +212,20 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     /** Reads after an empty command, which unlike a read is repeated through a change of the ring. */
     @Override
-    public CompletionStage<Survey> survey(final String deadAfter) {
+    public CompletionStage<Survey> survey(final String deadAfter, final String repeatedAfter) {
         return replica.inquire(new QueueCommand.Settle(List.of())).thenApply(applied -> {
-            final JobTable jobs = replica.latest().orElseThrow().view().state().jobs();
-            return new Survey(QueueMachine.countsOf(jobs), deadAfter == null ? List.of() : deadAfter(jobs, deadAfter));
+            final QueueState state = replica.latest().orElseThrow().view().state();
+            return new Surveys(state, clock.millis()).survey(deadAfter, repeatedAfter);
         });
     }
 
-    private static List<Dead> deadAfter(final JobTable jobs, final String id) {
-        final List<Dead> page = new ArrayList<>();
-        long bytes = 0;
-        for (final StoredJob job : jobs.from(Phase.DEAD, 0, id + Character.MIN_VALUE)) {
-            bytes += job.bytes() - StoredJob.OVERHEAD_BYTES;
-            if (page.size() == PAGE_JOBS || (bytes > PAGE_BYTES && !page.isEmpty())) {
-                break;
-            }
-            page.add(new Dead(job.id(), job.value(), job.attempts(), job.error()));
-        }
-        return page;
-    }
-
     @Override
-    public Consumption consume(final int slots, final RetryPolicy policy, final Consumer<Delivery> receiver) {
+    public Consumption consume(final int slots, final ConsumerTerms terms, final Consumer<Delivery> receiver) {
         takeRoom();
         return add(
                 Optional.empty(),
                 new QueueSignal.Consume(
-                        lastConsumer.incrementAndGet(), slots, policy, false, receiver::accept, consumers::release));
+                        lastConsumer.incrementAndGet(), slots, terms, false, receiver::accept, consumers::release));
     }
 
     /** Adds the consumer of a guest, which has the same number on every node. That number must be free. */
@@ -207,7 +237,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
         ofGuests.add(added);
         return add(
                 Optional.of(visit),
-                new QueueSignal.Consume(call.consumer(), call.slots(), call.redelivery(), isAdopted, receiver, () -> {
+                new QueueSignal.Consume(call.consumer(), call.slots(), call.toTerms(), isAdopted, receiver, () -> {
                     consumers.release();
                     ofGuests.remove(added);
                     endUse.run();

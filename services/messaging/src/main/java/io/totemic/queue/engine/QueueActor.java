@@ -51,6 +51,8 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     private final LocalConsumers consumers;
     private final GuestConsumers guests;
     private final Timekeeper timekeeper;
+    private final QueueLog log;
+    private final InstantSource clock;
     private final NodeUsers.User user;
     private Stage stage = Stage.OPEN;
     private boolean isServing;
@@ -58,17 +60,19 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
 
     static Behavior<QueueSignal> create(
             final TotemicNode node,
+            final String name,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
             final AtomicBoolean isReviewDue) {
-        return WholeSteps.only(Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new QueueActor(context, timers, node, replica, clock, isReviewDue))));
+        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new QueueActor(context, timers, node, name, replica, clock, isReviewDue))));
     }
 
     private QueueActor(
             final ActorContext<QueueSignal> context,
             final TimerScheduler<QueueSignal> timers,
             final TotemicNode node,
+            final String name,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
             final AtomicBoolean isReviewDue) {
@@ -80,6 +84,9 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         consumers = new LocalConsumers(self::tell, replica, this::send);
         guests = new GuestConsumers(self, replica, this::send);
         timekeeper = new Timekeeper(node, clock, this::send);
+        this.clock = clock;
+        log = new QueueLog(name);
+        timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
         node.quorum()
                 .subscribe(context.messageAdapter(
@@ -91,6 +98,12 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         return newReceiveBuilder()
                 .onMessage(QueueSignal.Review.class, message -> review())
                 .onMessage(QueueSignal.ClockDue.class, message -> reviewSoon())
+                .onMessage(QueueSignal.LookDue.class, message -> {
+                    log.look(replica.latest()
+                            .filter(now -> isServing)
+                            .map(now -> new Surveys(now.view().state(), clock.millis())));
+                    return this;
+                })
                 .onMessage(QueueSignal.NotConfirmed.class, message -> {
                     getContext().scheduleOnce(PAUSE, self, message.later());
                     return this;
@@ -155,6 +168,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             consumers.onStopped();
         } else if (isServing && !(stage == Stage.DRAINED && replica.isClosed())) {
             consumers.onState(now.view().state(), now.view().self());
+            log.onState(now.view().state());
             timekeeper
                     .onState(now.view().state())
                     .ifPresent(delay -> timers.startSingleTimer(new QueueSignal.ClockDue(), delay));

@@ -14,15 +14,20 @@ import static io.totemic.messaging.Fields.writePlace;
 
 import io.totemic.PayloadCodec;
 import io.totemic.messaging.Fields;
+import io.totemic.queue.Submission;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -50,6 +55,19 @@ import java.util.Objects;
  * 2 full      bytes i64
  * 3 accepted  list of u8
  * </pre>
+ *
+ * <p>The second edition of the rules appends these fields if it needs them. A number? is -1 if it is absent.
+ *
+ * <pre>
+ * terms     pause after a loss i32?, keep dead i32?, is of a client u8,
+ *           declares u8, then list of: id text, bytes, schedule text
+ *
+ * put       replaces u8, context text
+ * offer     terms, list of: id text
+ * settle    for each of its items: retry after i32?, is unreadable u8
+ * added     found u8
+ * accepted  found u8, if it answers a put
+ * </pre>
  */
 final class QueueCodecs {
 
@@ -74,6 +92,9 @@ final class QueueCodecs {
 
     /** Endings are sent as their positions in this list. */
     private static final List<Ending> ENDINGS = List.of(Ending.DONE, Ending.FAILED, Ending.REJECTED, Ending.RETURNED);
+
+    private static final List<Submission> FOUND =
+            List.of(Submission.ADDED, Submission.WAITING, Submission.RUNNING, Submission.DEAD, Submission.REPEATED);
 
     private QueueCodecs() {}
 
@@ -102,17 +123,13 @@ final class QueueCodecs {
             out.writeUTF(retry.id());
         } else if (command instanceof QueueCommand.Offer offer) {
             out.write(OFFER);
-            out.writeLong(offer.consumer());
-            out.writeInt(offer.slots());
-            out.writeInt(offer.seenSlots());
-            out.writeBoolean(offer.isLeaving());
-            writePolicy(offer.policy(), out);
+            writeOffer(offer, out);
         } else if (command instanceof QueueCommand.Withdraw withdraw) {
             out.write(WITHDRAW);
             out.writeLong(withdraw.consumer());
         } else if (command instanceof QueueCommand.Settle settle) {
             out.write(SETTLE);
-            writeList(settle.settlements(), QueueCodecs::writeSettlement, out);
+            writeSettle(settle.settlements(), out);
         } else if (command instanceof QueueCommand.Extend extend) {
             out.write(EXTEND);
             writeClaim(extend.claim(), out);
@@ -132,27 +149,12 @@ final class QueueCodecs {
 
     private static QueueCommand readCommand(final DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
-            case PUT ->
-                new QueueCommand.Put(
-                        new NewJob(
-                                readOptional(in),
-                                readBytes(in),
-                                in.readInt(),
-                                in.readBoolean() ? in.readLong() : null,
-                                readOptional(in)),
-                        in.readLong(),
-                        in.readUnsignedByte(),
-                        in.readLong());
+            case PUT -> readPut(in);
             case CANCEL -> new QueueCommand.Cancel(in.readUTF());
             case RETRY -> new QueueCommand.Retry(in.readUTF());
-            case OFFER ->
-                new QueueCommand.Offer(in.readLong(), in.readInt(), in.readInt(), in.readBoolean(), readPolicy(in));
+            case OFFER -> readOffer(in);
             case WITHDRAW -> new QueueCommand.Withdraw(in.readLong());
-            case SETTLE ->
-                new QueueCommand.Settle(readList(
-                        in,
-                        item -> new QueueCommand.Settlement(
-                                readClaim(item), ENDINGS.get(item.readByte()), item.readUTF())));
+            case SETTLE -> readSettle(in);
             case EXTEND -> new QueueCommand.Extend(readClaim(in), in.readInt());
             case CLOCK -> new QueueCommand.ReportClock(in.readLong(), in.readInt());
             case PLAN ->
@@ -176,13 +178,98 @@ final class QueueCodecs {
         out.writeLong(put.limitBytes());
         out.write(put.spareTicks());
         out.writeLong(put.sentMs());
+        if (job.replaces() || !job.context().isEmpty()) {
+            out.writeBoolean(job.replaces());
+            out.writeUTF(job.context());
+        }
+    }
+
+    private static QueueCommand readPut(final DataInputStream in) throws IOException {
+        final NewJob basic = new NewJob(
+                readOptional(in),
+                readBytes(in),
+                in.readInt(),
+                in.readBoolean() ? in.readLong() : null,
+                readOptional(in));
+        final long limitBytes = in.readLong();
+        final int spareTicks = in.readUnsignedByte();
+        final long sentMs = in.readLong();
+        final NewJob job = in.available() == 0
+                ? basic
+                : new NewJob(
+                        basic.id(),
+                        basic.value(),
+                        basic.delayS(),
+                        basic.atMs(),
+                        basic.schedule(),
+                        in.readBoolean(),
+                        in.readUTF());
+        return new QueueCommand.Put(job, limitBytes, spareTicks, sentMs);
+    }
+
+    private static void writeOffer(final QueueCommand.Offer offer, final DataOutputStream out) throws IOException {
+        out.writeLong(offer.consumer());
+        out.writeInt(offer.slots());
+        out.writeInt(offer.seenSlots());
+        out.writeBoolean(offer.isLeaving());
+        writePolicy(offer.terms().policy(), out);
+        if (!offer.terms().equals(offer.terms().basic()) || !offer.ended().isEmpty()) {
+            writeTerms(offer.terms(), out);
+            writeList(offer.ended(), (id, to) -> to.writeUTF(id), out);
+        }
+    }
+
+    private static QueueCommand readOffer(final DataInputStream in) throws IOException {
+        final long consumer = in.readLong();
+        final int slots = in.readInt();
+        final int seenSlots = in.readInt();
+        final boolean isLeaving = in.readBoolean();
+        final RetryPolicy policy = readPolicy(in);
+        return in.available() == 0
+                ? new QueueCommand.Offer(consumer, slots, seenSlots, isLeaving, ConsumerTerms.of(policy), List.of())
+                : new QueueCommand.Offer(
+                        consumer,
+                        slots,
+                        seenSlots,
+                        isLeaving,
+                        readTerms(policy, in),
+                        readList(in, item -> item.readUTF()));
+    }
+
+    private static void writeSettle(final List<QueueCommand.Settlement> all, final DataOutputStream out)
+            throws IOException {
+        writeList(all, QueueCodecs::writeSettlement, out);
+        if (all.stream()
+                .anyMatch(each -> each.how().retryAfterS() != null || each.how().isUnreadable())) {
+            for (final QueueCommand.Settlement each : all) {
+                writeNumber(each.how().retryAfterS(), out);
+                out.writeBoolean(each.how().isUnreadable());
+            }
+        }
     }
 
     private static void writeSettlement(final QueueCommand.Settlement settlement, final DataOutputStream out)
             throws IOException {
         writeClaim(settlement.claim(), out);
-        out.write(ENDINGS.indexOf(settlement.ending()));
-        out.writeUTF(settlement.error());
+        out.write(ENDINGS.indexOf(settlement.how().ending()));
+        out.writeUTF(settlement.how().error());
+    }
+
+    private static QueueCommand readSettle(final DataInputStream in) throws IOException {
+        final List<QueueCommand.Settlement> basic = readList(
+                in,
+                item -> new QueueCommand.Settlement(
+                        readClaim(item), JobEnd.of(ENDINGS.get(item.readByte()), item.readUTF())));
+        if (in.available() == 0) {
+            return new QueueCommand.Settle(basic);
+        }
+        final List<QueueCommand.Settlement> all = new ArrayList<>();
+        for (final QueueCommand.Settlement each : basic) {
+            final JobEnd how =
+                    new JobEnd(each.how().ending(), each.how().error(), readNumber(in), in.readBoolean(), false);
+            all.add(new QueueCommand.Settlement(each.claim(), how));
+        }
+        return new QueueCommand.Settle(all);
     }
 
     private static void writeOccurrence(final QueueCommand.Occurrence next, final DataOutputStream out)
@@ -196,6 +283,12 @@ final class QueueCodecs {
         if (result instanceof QueueResult.Added added) {
             out.write(ADDED);
             writePlace(added.place(), out);
+            if (added.found() != Submission.ADDED) {
+                out.write(FOUND.indexOf(added.found()));
+            }
+        } else if (result instanceof QueueResult.Taken taken) {
+            writeResult(QueueResult.of(false), out);
+            out.write(FOUND.indexOf(taken.found()));
         } else if (result instanceof QueueResult.Full full) {
             out.write(FULL);
             out.writeLong(full.bytes());
@@ -207,14 +300,18 @@ final class QueueCodecs {
 
     private static QueueResult readResult(final DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
-            case ADDED -> new QueueResult.Added(readPlace(in));
+            case ADDED ->
+                new QueueResult.Added(readPlace(in), in.available() == 0 ? Submission.ADDED : FOUND.get(in.readByte()));
             case FULL -> new QueueResult.Full(in.readLong());
-            case ACCEPTED -> new QueueResult.Accepted(readList(in, DataInputStream::readBoolean));
+            case ACCEPTED -> {
+                final QueueResult each = new QueueResult.Accepted(readList(in, DataInputStream::readBoolean));
+                yield in.available() == 0 ? each : new QueueResult.Taken(FOUND.get(in.readByte()));
+            }
             default -> throw new IOException("the type of the result is unknown");
         };
     }
 
-    private static String readOptional(final DataInputStream in) throws IOException {
+    static String readOptional(final DataInputStream in) throws IOException {
         final String text = in.readUTF();
         return text.isEmpty() ? null : text;
     }
@@ -237,5 +334,45 @@ final class QueueCodecs {
 
     static RetryPolicy readPolicy(final DataInputStream in) throws IOException {
         return new RetryPolicy(in.readInt(), in.readInt(), in.readInt(), in.readInt());
+    }
+
+    static void writeTerms(final ConsumerTerms terms, final DataOutputStream out) throws IOException {
+        writeNumber(terms.policy().pauseAfterLoss(), out);
+        writeNumber(terms.policy().keepDead(), out);
+        out.writeBoolean(terms.isOfClient());
+        out.writeBoolean(terms.repeats() != null);
+        if (terms.repeats() != null) {
+            writeList(terms.repeats(), QueueCodecs::writeDeclaration, out);
+        }
+    }
+
+    private static void writeDeclaration(final Declaration job, final DataOutputStream out) throws IOException {
+        out.writeUTF(job.id());
+        writeBytes(job.value(), out);
+        out.writeUTF(job.schedule());
+    }
+
+    static ConsumerTerms readTerms(final RetryPolicy basic, final DataInputStream in) throws IOException {
+        final RetryPolicy policy = new RetryPolicy(
+                basic.ackWait(),
+                basic.maxAttempts(),
+                basic.firstBackoff(),
+                basic.maxBackoff(),
+                readNumber(in),
+                readNumber(in));
+        final boolean isOfClient = in.readBoolean();
+        final List<Declaration> repeats = in.readBoolean()
+                ? readList(in, item -> new Declaration(item.readUTF(), readBytes(item), item.readUTF()))
+                : null;
+        return new ConsumerTerms(policy, repeats, isOfClient);
+    }
+
+    static void writeNumber(final Integer number, final DataOutputStream out) throws IOException {
+        out.writeInt(Objects.requireNonNullElse(number, -1));
+    }
+
+    static Integer readNumber(final DataInputStream in) throws IOException {
+        final int number = in.readInt();
+        return number < 0 ? null : number;
     }
 }

@@ -51,6 +51,12 @@ final class QueueRequests implements ClientRequests {
         if (!(call instanceof Call.Consume consume)) {
             return Running.of(answer(call, queue, guest));
         }
+        try {
+            Optional.ofNullable(consume.repeats())
+                    .ifPresent(all -> all.forEach(job -> Occurrences.parse(job.schedule())));
+        } catch (final IllegalArgumentException wrong) {
+            return Running.of(new Answer.NotDone(Reason.REFUSED, wrong.getMessage()));
+        }
         final Answer answer = consume(consume, queue, session, guest.map(GuestCall::visit), Optional.empty());
         guest.map(GuestCall::visit).ifPresent(queue::onListed);
         return Running.of(answer);
@@ -81,7 +87,7 @@ final class QueueRequests implements ClientRequests {
             final Call call, final ProxyQueue queue, final Optional<GuestCall> guest) {
         if (call instanceof Call.PutJob put) {
             return queue.put(put.toJob(), guest)
-                    .thenApply(place -> new Answer.Effect(place.isPresent(), place.orElse(null)));
+                    .thenApply(placed -> new Answer.Effect(placed.place() != null, placed.place(), placed.found()));
         }
         if (call instanceof Call.CancelJob cancel) {
             return queue.change(cancel.id(), new QueueCommand.Cancel(cancel.id()), guest)
@@ -92,8 +98,9 @@ final class QueueRequests implements ClientRequests {
                     .thenApply(Answer.Effect::of);
         }
         if (call instanceof Call.CountJobs count) {
-            return queue.survey(count.deadAfter())
-                    .thenApply(survey -> new Answer.Counts(survey.counts(), survey.dead()));
+            return queue.survey(count.deadAfter(), count.repeatedAfter())
+                    .thenApply(survey -> new Answer.Counts(
+                            survey.counts(), survey.dead(), count.repeatedAfter() == null ? null : survey.repeated()));
         }
         return queue.destroy().thenApply(done -> new Answer.Done());
     }

@@ -8,9 +8,9 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
-import io.totemic.queue.data.Ending;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.JobClaim;
-import io.totemic.queue.data.RetryPolicy;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.spi.Visit;
 import java.util.Optional;
 
@@ -32,7 +32,7 @@ sealed interface QueueSignal {
     }
 
     /** {@code isAdopted} if the consumer comes from another node. */
-    record Consume(long consumer, int slots, RetryPolicy policy, boolean isAdopted, Receiver receiver, Runnable onOver)
+    record Consume(long consumer, int slots, ConsumerTerms terms, boolean isAdopted, Receiver receiver, Runnable onOver)
             implements QueueSignal {}
 
     /** A message for the consumers of a guest, which have numbers of their own. */
@@ -50,7 +50,7 @@ sealed interface QueueSignal {
 
     record Unsubscribe(long consumer) implements QueueSignal {}
 
-    record Handled(long consumer, JobClaim claim, Ending ending, String error) implements QueueSignal {}
+    record Handled(long consumer, JobClaim claim, JobEnd how) implements QueueSignal {}
 
     /** The result is empty if the command was not confirmed. */
     record Answered(QueueCommand command, Optional<QueueResult> result) implements QueueSignal {}
@@ -59,6 +59,8 @@ sealed interface QueueSignal {
     record NotConfirmed(QueueSignal later) implements QueueSignal {}
 
     record VerdictReceived(QuorumStatus verdict) implements QueueSignal {}
+
+    record LookDue() implements QueueSignal {}
 
     record ClockDue() implements QueueSignal {}
 

@@ -12,13 +12,18 @@ import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.ClockReports;
+import io.totemic.queue.core.Conduct;
 import io.totemic.queue.core.ConsumerId;
 import io.totemic.queue.core.ConsumerTable;
 import io.totemic.queue.core.JobTable;
+import io.totemic.queue.core.Notices;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.Repetition;
 import io.totemic.queue.core.StoredConsumer;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Trail;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.replicated.engine.StreamingCodec;
 import io.totemic.replicated.engine.core.Starts;
 import java.io.DataInputStream;
@@ -35,7 +40,8 @@ import org.pcollections.TreePMap;
 
 /**
  * The snapshot of a queue: its head, and then the value and the facts of each job. Each of these parts follows its
- * length, i32. The head and the facts begin with their format. {@link QueueCodecs} explains the notation.
+ * length, i32. The head and the facts begin with their format. {@link QueueCodecs} explains the notation,
+ * and {@link SecondEditionCodec} what may follow the head and the facts.
  *
  * <pre>
  * consumer  node i32, member i32, number i64
@@ -48,7 +54,7 @@ import org.pcollections.TreePMap;
 final class QueueStateCodec implements StreamingCodec<QueueState> {
 
     /** Phases are stored as their positions in this list. */
-    private static final List<Phase> PHASES = List.of(
+    static final List<Phase> PHASES = List.of(
             Phase.DELAYED,
             Phase.TIMED,
             Phase.STARTING,
@@ -56,10 +62,15 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
             Phase.READY,
             Phase.CLAIMED,
             Phase.DEAD,
-            Phase.PARKED);
+            Phase.PARKED,
+            Phase.HELD_BACK,
+            Phase.ORPHANED,
+            Phase.FOLLOWING,
+            Phase.UNDATED,
+            Phase.EXPIRING);
 
     private static final PayloadCodec<QueueState> HEAD =
-            QueueCodecs.codec(QueueStateCodec::writeHead, QueueStateCodec::readHead);
+            Fields.codec("a queue", QueueStateCodec::writeHead, QueueStateCodec::readHead);
 
     /** About the length of a job's facts without its texts. */
     private static final int FACTS_BYTES = 40;
@@ -100,16 +111,13 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
             JobTable jobs = JobTable.EMPTY;
             while (bytes.remainingBytes() > 0) {
                 final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
-                jobs = jobs.with(factsOf(value).decode(bytes.take(bytes.takeInt())));
+                final StoredJob job = factsOf(value).decode(bytes.take(bytes.takeInt()));
+                if (!head.isSecondEdition() && !job.equals(job.inFirstEdition())) {
+                    throw new UnreadableMessageException("a job is of a later edition than its queue", null);
+                }
+                jobs = jobs.with(job);
             }
-            return new QueueState(
-                    jobs,
-                    withClaims(head.consumers(), jobs),
-                    head.clocks(),
-                    head.sequence(),
-                    head.limitBytes(),
-                    head.tick(),
-                    Starts.NONE);
+            return head.with(jobs, withClaims(head.consumers(), jobs));
         } catch (final BufferUnderflowException e) {
             throw new UnreadableMessageException("the state of a queue is cut off", e);
         }
@@ -138,6 +146,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
     }
 
     private static void writeHead(final QueueState state, final DataOutputStream out) throws IOException {
+        out.write(state.isSecondEdition() ? 2 : 1);
         out.writeInt(state.consumers().byId().size());
         for (final StoredConsumer consumer : state.consumers().byId().values()) {
             writeId(consumer.id(), out);
@@ -157,34 +166,51 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
         out.writeLong(state.sequence());
         out.writeLong(state.limitBytes());
         out.writeLong(state.tick());
+        if (state.isSecondEdition()) {
+            SecondEditionCodec.writeHead(state, out);
+        }
     }
 
     private static QueueState readHead(final DataInputStream in) throws IOException {
+        final int edition = in.readByte();
+        Fields.require(edition == 1 || edition == 2, "their format is unknown");
         ConsumerTable consumers = ConsumerTable.EMPTY;
         for (int left = in.readInt(); left > 0; left--) {
             consumers = consumers.with(new StoredConsumer(
                     readId(in),
                     in.readInt(),
                     in.readBoolean(),
-                    QueueCodecs.readPolicy(in),
+                    ConsumerTerms.of(QueueCodecs.readPolicy(in)),
                     in.readLong(),
-                    TreePMap.empty()));
+                    TreePMap.empty(),
+                    Conduct.NONE));
         }
         TreePMap<NodeId, ClockReports.Reading> reports = TreePMap.empty();
         for (int left = in.readInt(); left > 0; left--) {
             reports = reports.plus(NodeId.of(in.readInt()), new ClockReports.Reading(in.readLong(), in.readLong()));
         }
-        return new QueueState(
+        final QueueState first = new QueueState(
                 JobTable.EMPTY,
                 consumers,
                 new ClockReports(reports, in.readInt()),
                 in.readLong(),
                 in.readLong(),
                 in.readLong(),
-                Starts.NONE);
+                null,
+                Starts.NONE,
+                Notices.NONE);
+        return edition == 1 ? first : SecondEditionCodec.readHead(first, in);
     }
 
     private static void writeFacts(final StoredJob job, final DataOutputStream out) throws IOException {
+        final StoredJob first = job.inFirstEdition();
+        writeBasicFacts(first, out);
+        if (!job.equals(first)) {
+            SecondEditionCodec.writeFacts(job, out);
+        }
+    }
+
+    private static void writeBasicFacts(final StoredJob job, final DataOutputStream out) throws IOException {
         out.writeUTF(job.id());
         out.write(PHASES.indexOf(job.phase()));
         out.writeLong(job.rank());
@@ -205,7 +231,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
     }
 
     private static StoredJob readFacts(final Bytes value, final DataInputStream in) throws IOException {
-        return new StoredJob(
+        final StoredJob first = new StoredJob(
                 in.readUTF(),
                 value,
                 PHASES.get(in.readByte()),
@@ -213,8 +239,11 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
                 in.readLong(),
                 in.readInt(),
                 readError(in),
-                in.readBoolean() ? new StoredJob.Repetition(in.readUTF(), in.readLong()) : null,
-                in.readBoolean() ? new StoredJob.Holder(readId(in), Fields.readPlace(in), in.readLong()) : null);
+                in.readBoolean() ? new Repetition(in.readUTF(), in.readLong()) : null,
+                in.readBoolean() ? new StoredJob.Holder(readId(in), Fields.readPlace(in), in.readLong()) : null,
+                Trail.NONE,
+                null);
+        return in.available() == 0 ? first : SecondEditionCodec.readFacts(first, in);
     }
 
     /** Most jobs have none, and share one empty string. */

@@ -10,6 +10,7 @@ import io.totemic.client.wire.Limits;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -91,7 +92,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
             kept.ifPresent(
                     had -> had.jobs().forEach(job -> brought.put(new JobClaim(job.id(), job.token()), job.number())));
             consumption = visit.map(guest -> queue.consume(guest, call, isAdopting, this))
-                    .orElseGet(() -> queue.consume(slots, call.redelivery(), this::onDelivery));
+                    .orElseGet(() -> queue.consume(slots, call.toTerms(), this::onDelivery));
         }
         isOfGuest = visit.isPresent();
     }
@@ -131,7 +132,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
     @Override
     public synchronized void onDelivery(final Delivery delivery) {
         if (isStopped) {
-            delivery.end(Ending.RETURNED, "");
+            delivery.end(JobEnd.RETURNED);
             return;
         }
         final Long known = brought.remove(delivery.claim());
@@ -185,7 +186,8 @@ final class SessionConsumer implements QueueSignal.Receiver {
                         job.attempt(),
                         job.dueMs(),
                         job.skipped().getAsLong(),
-                        job.claim().token()));
+                        job.claim().token(),
+                        job.context().isEmpty() ? null : job.context()));
                 bytes += jobs.get(jobs.size() - 1).bytes();
             } else if (isOpen(item.getValue())) {
                 lost.add(item.getValue());
@@ -208,7 +210,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
         final CompletableFuture<Void> settled = isOfGuest
                 ? settling.computeIfAbsent(job.claim(), absent -> new CompletableFuture<>())
                 : CompletableFuture.completedFuture(null);
-        job.end(call.ending(), call.error());
+        job.end(call.toEnd());
         final CompletableFuture<Boolean> effect =
                 call.ending() == Ending.DONE ? job.verdict() : settled.thenApply(done -> !job.isLost());
         if (isOfGuest) {
@@ -237,7 +239,9 @@ final class SessionConsumer implements QueueSignal.Receiver {
         isStopped = true;
         consumption.close();
         open.forEach((number, job) -> job.end(
-                isPlanned || number > sentUpTo ? Ending.RETURNED : Ending.FAILED, "its client has stopped answering"));
+                isPlanned || number > sentUpTo
+                        ? JobEnd.RETURNED
+                        : JobEnd.of(Ending.FAILED, "its client has stopped answering")));
         open.clear();
         news.clear();
     }

@@ -11,6 +11,7 @@ import io.totemic.protocol.Shown;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.Repetition;
 import io.totemic.queue.core.StoredJob;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
@@ -83,7 +84,7 @@ final class Timekeeper {
 
     private void plan(final Collection<StoredJob> jobs) {
         final List<QueueCommand.Occurrence> plans = jobs.stream()
-                .flatMap(job -> nextOf(job).stream())
+                .flatMap(job -> planOf(job).stream())
                 .limit(PLANS_MAX)
                 .toList();
         if (!plans.isEmpty()) {
@@ -92,16 +93,34 @@ final class Timekeeper {
         }
     }
 
-    private Optional<QueueCommand.Occurrence> nextOf(final StoredJob job) {
-        try {
-            final long atMs = Occurrences.parse(job.repetition().schedule())
-                    .next(job.dueMs(), job.repetition().coveredMs());
-            return Optional.of(new QueueCommand.Occurrence(job.id(), job.rank(), atMs));
-        } catch (final RuntimeException | LinkageError unknown) {
-            if (!hasWarned) {
-                QUEUE.warn("Other nodes must plan job {}, because {}", Shown.text(job.id()), unknown.getMessage());
-            }
+    private Optional<QueueCommand.Occurrence> planOf(final StoredJob job) {
+        final Optional<Long> atMs = nextOf(job);
+        if (atMs.isEmpty() && !hasWarned) {
             hasWarned = true;
+            QUEUE.warn(
+                    "Other nodes must plan job {}, because this one cannot follow \"{}\"",
+                    Shown.text(job.id()),
+                    Shown.text(job.repetition().schedule()));
+        }
+        return atMs.map(ms -> new QueueCommand.Occurrence(job.id(), job.rank(), ms));
+    }
+
+    /** What follows the last run of a job. After a change during that run, either schedule may be due. */
+    static Optional<Long> nextOf(final StoredJob job) {
+        final Repetition repetition = job.repetition();
+        final long byFormer = repetition.former().isEmpty()
+                ? Occurrences.NEVER
+                : nextOf(repetition.former(), job.dueMs(), repetition.coveredMs())
+                        .orElse(Occurrences.NEVER);
+        return nextOf(repetition.schedule(), job.dueMs(), repetition.coveredMs())
+                .map(ms -> Math.min(ms, byFormer));
+    }
+
+    /** Empty if this JVM does not know the time zone, or this build refuses an expression that an earlier one took. */
+    static Optional<Long> nextOf(final String schedule, final long anchorMs, final long afterMs) {
+        try {
+            return Optional.of(Occurrences.parse(schedule).next(anchorMs, afterMs));
+        } catch (final RuntimeException unknown) {
             return Optional.empty();
         }
     }
@@ -113,7 +132,7 @@ final class Timekeeper {
                     ? 0
                     : Occurrences.parse(job.repetition().schedule())
                             .countAfter(job.dueMs(), job.repetition().coveredMs());
-        } catch (final RuntimeException | LinkageError unknown) {
+        } catch (final RuntimeException unknown) {
             return 0;
         }
     }

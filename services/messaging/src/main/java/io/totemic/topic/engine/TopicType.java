@@ -28,7 +28,12 @@ public final class TopicType implements StateType, TopicEngine {
     @Override
     public <T> ReplicatedTopic<T> open(final TotemicNode node, final String name, final Choices<T> choices) {
         final ProxyTopic replica = replicaOf(node, name, choices);
-        return new ReplicatedTopic<>(name, replica, choices.codec(), replica.whenStopped());
+        return new ReplicatedTopic<>(
+                name,
+                replica,
+                choices.codec(),
+                replica.whenStopped(),
+                node.services().activities());
     }
 
     private static ProxyTopic replicaOf(final TotemicNode node, final String name, final Choices<?> choices) {

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.map.data.Bytes;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
@@ -18,6 +20,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,7 +29,7 @@ final class WorkerTest implements Worker.Effects {
 
     private static final GroupMember SELF = new GroupMember(NodeId.of(1), 1);
 
-    private final Worker worker = new Worker(1, 1, new RetryPolicy(1, 5, 0, 0), this);
+    private final Worker worker = new Worker(1, 1, ConsumerTerms.of(new RetryPolicy(1, 5, 0, 0)), this);
     private final Deque<QueueCommand> sent = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private QueueState state = QueueState.EMPTY;
@@ -40,6 +43,9 @@ final class WorkerTest implements Worker.Effects {
         a hung handler keeps its slot          | a b tick tick tick     | a1 lost     | a b
         a late return acknowledges nothing     | a tick tick tick done  | a1 lost a2  | a
         nor does one after a supposed loss     | a cut done             | a1 lost a1  | a
+        whole work counts after a supposed loss | a cut whole           | a1 lost     | ''
+        and after a real one                   | second a tick tick tick whole | a1 lost | ''
+        an early return still does not         | second a tick tick tick done  | a1 lost a2 | a
         a cancelled job keeps its slot         | a b cancel             | a1 lost     | b
         a closed worker finishes its job       | a b close done         | a1 over     | b
         a worker that was dropped offers again | drop a                 | a1          | a
@@ -48,8 +54,10 @@ final class WorkerTest implements Worker.Effects {
         for (final String event : events.split(" ", -1)) {
             converse();
             switch (event) {
-                case "done" -> worker.onHandled(running, Ending.DONE, "");
-                case "fail" -> worker.onHandled(running, Ending.FAILED, "");
+                case "done" -> worker.onHandled(running, JobEnd.of(Ending.DONE, ""));
+                case "whole" -> worker.onHandled(running, JobEnd.WHOLE);
+                case "second" -> chooseSecondEdition();
+                case "fail" -> worker.onHandled(running, JobEnd.of(Ending.FAILED, ""));
                 case "cut" -> worker.onCutOff();
                 case "close" -> worker.close();
                 case "tick" -> apply(new QueueCommand.Tick(state.tick() + 1));
@@ -66,6 +74,12 @@ final class WorkerTest implements Worker.Effects {
                 .as(name)
                 .isEqualTo(effects);
         assertThat(String.join(" ", state.jobs().byId().keySet())).isEqualTo(left);
+    }
+
+    private void chooseSecondEdition() {
+        final Transition round = new Transition(state, new Place(1, ++index));
+        round.retain(Set.of(SELF), true);
+        state = round.finish();
     }
 
     private void converse() {

@@ -8,9 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.queue.Schedule;
-import java.lang.reflect.Method;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
@@ -35,6 +32,14 @@ final class OccurrencesTest {
         0 6 * * MON-FRI   | 01-04T05:00+01 | 01-04T06:00+01 01-07T06:00+01
         0 6 * * 0         | 01-04T05:00+01 | 01-06T06:00+01 01-13T06:00+01
         0 6 8 * 7         | 01-04T05:00+01 | 01-06T06:00+01 01-08T06:00+01 01-13T06:00+01
+        0 6 */2 * MON     | 01-04T05:00+01 | 01-07T06:00+01 01-21T06:00+01 02-11T06:00+01
+        0 6 1-31/2 * mon  | 01-12T05:00+01 | 01-13T06:00+01 01-14T06:00+01 01-15T06:00+01
+        0 6 * * SUN-TUE   | 01-04T05:00+01 | 01-06T06:00+01 01-07T06:00+01 01-08T06:00+01 01-13T06:00+01
+        0 6 * * SAT-SUN   | 01-04T05:00+01 | 01-05T06:00+01 01-06T06:00+01 01-12T06:00+01
+        0 6 * * */3       | 01-04T05:00+01 | 01-05T06:00+01 01-06T06:00+01 01-09T06:00+01
+        */60 * * * *      | 01-04T05:00+01 | 01-04T06:00+01 01-04T07:00+01
+        0 0 6 30W * *     | 01-04T05:00+01 | 01-30T06:00+01 03-29T06:00+01 04-30T06:00+02
+        0 0 6 15,L * *    | 01-04T05:00+01 | 01-15T06:00+01 01-31T06:00+01 02-15T06:00+01 02-28T06:00+01
         @daily            | 01-04T05:00+01 | 01-05T00:00+01 01-06T00:00+01
         0 0 12 L * *      | 01-04T05:00+01 | 01-31T12:00+01 02-28T12:00+01
         0 0 6 13 * FRI    | 01-04T05:00+01 | 09-13T06:00+02 12-13T06:00+01
@@ -76,18 +81,19 @@ final class OccurrencesTest {
                 .hasMessageContaining('"' + text + '"');
     }
 
-    @Test
-    void shouldRefuseACronScheduleWithoutAnErrorIfTheLibraryIsMissing() throws Exception {
-        final URL classes =
-                Occurrences.class.getProtectionDomain().getCodeSource().getLocation();
-        try (URLClassLoader bare = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
-            final Method parse = bare.loadClass(Occurrences.class.getName()).getMethod("parse", String.class);
-            parse.setAccessible(true);
-
-            assertThatThrownBy(() -> parse.invoke(null, "cron UTC 0 6 * * *"))
-                    .cause()
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("cron-utils");
-        }
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        0 0 6 1 NOV-FEB *  | runs backwards
+        0 0 30 2 *         | never due
+        0 6 L * *          | the day of the month is "L", must be 1 to 31
+        0 0 6 L-29 * *     | must be 1 to 27
+        0 0 6 * * 1#6      | must be 1 to 5
+        */0 * * * *        | the step is "0"
+        0 0 6 * * * 2030   | five fields, or six
+        """)
+    void shouldRefuseAnExpressionAtTheCall(final String expression, final String why) {
+        assertThatThrownBy(() -> Schedule.cron(expression, ZoneId.of("UTC")))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll(expression, why);
     }
 }

@@ -15,11 +15,17 @@ import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.core.LogEntry;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
@@ -34,7 +40,8 @@ final class QueueStateTest {
 
     private static final long LIMIT_BYTES = 4_000;
     private static final QueueStateCodec STATES = new QueueStateCodec();
-    private static final QueueMachine MACHINE = new QueueMachine(null, PayloadCodec.BYTES);
+    private static final QueueMachine MACHINE =
+            new QueueMachine(null, PayloadCodec.BYTES, InstantSource.fixed(Instant.EPOCH));
 
     /** Logs are replayed by later builds, so the checksum pins the rules together with the bytes. */
     @Test
@@ -60,12 +67,106 @@ final class QueueStateTest {
                     ? MACHINE.retain(direct.state(), new TreeSet<>(Set.of(sender)), new Place(1, index))
                     : direct.state();
             assertConsistent(state);
+            assertThat(state.jobs().bytes()).isLessThanOrEqualTo(LIMIT_BYTES);
+            assertThat(state.jobs().in(Phase.READY).isEmpty()
+                            || state.consumers().free().isEmpty())
+                    .as("no job waits beside a free slot")
+                    .isTrue();
+            state.jobs().byId().values().forEach(job -> seen.add(job.phase()));
+            List.of(sent, result, STATES.encode(state)).forEach(checksum::update);
+        }
+
+        assertThat(seen).isEqualTo(EnumSet.range(Phase.DELAYED, Phase.DEAD));
+        assertThat(checksum.getValue()).isEqualTo(2701639506L);
+    }
+
+    /** The same for the second edition, from which some rounds go back to the first. */
+    @Test
+    void shouldKeepTheSecondEditionAndFallBackToWhatAnOlderBuildReads() {
+        final Random random = new Random(88);
+        final CRC32 checksum = new CRC32();
+        final Set<Phase> seen = EnumSet.noneOf(Phase.class);
+        QueueState state = QueueState.EMPTY;
+        for (int index = 1; index <= 8_000; index++) {
+            final Place place = new Place(1, index);
+            final GroupMember sender = new GroupMember(NodeId.of(1 + random.nextInt(3)), 1);
+            final QueueCommand command = enriched(anyCommand(state, random, 100L * index), state, random);
+            final byte[] sent = QueueCodecs.COMMANDS.encode(command);
+            final var direct = MACHINE.apply(state, command, sender, place);
+            final var loaded = MACHINE.apply(
+                    STATES.decode(STATES.encode(state)), QueueCodecs.COMMANDS.decode(sent), sender, place);
+            final byte[] result = QueueCodecs.RESULTS.encode(loaded.result());
+            assertThat(QueueCodecs.RESULTS.decode(result)).isEqualTo(direct.result());
+            assertThat(loaded.state().jobs().byId())
+                    .isEqualTo(direct.state().jobs().byId());
+            assertThat(loaded.state().consumers().byId())
+                    .isEqualTo(direct.state().consumers().byId());
+            state = direct.state();
+            if (random.nextInt(50) == 0) {
+                final QueueState back = MACHINE.retain(state, new TreeSet<>(Set.of(sender)), place);
+                assertThat(STATES.encode(back))
+                        .isEqualTo(STATES.encode(
+                                MACHINE.retain(asOlderBuildReads(state), new TreeSet<>(Set.of(sender)), place)));
+                state = random.nextInt(5) == 0
+                        ? back
+                        : MACHINE.retain(state, new TreeSet<>(Set.of(sender, LogEntry.Agreed.SECOND_EDITION)), place);
+            }
+            assertConsistent(state);
             state.jobs().byId().values().forEach(job -> seen.add(job.phase()));
             List.of(sent, result, STATES.encode(state)).forEach(checksum::update);
         }
 
         assertThat(seen).containsExactly(Phase.values());
-        assertThat(checksum.getValue()).isEqualTo(2701639506L);
+        assertThat(checksum.getValue()).isEqualTo(807379387L);
+    }
+
+    private static QueueState asOlderBuildReads(final QueueState state) {
+        final byte[] sent = STATES.encode(MACHINE.inFirstEdition(state));
+        assertThat(sent[Integer.BYTES]).as("the format of the head").isOne();
+        return STATES.decode(sent);
+    }
+
+    private static QueueCommand enriched(final QueueCommand command, final QueueState state, final Random random) {
+        if (command instanceof QueueCommand.Put put
+                && put.job().id() != null
+                && put.job().schedule() == null) {
+            final NewJob job = put.job();
+            return new QueueCommand.Put(
+                    new NewJob(job.id(), job.value(), job.delayS(), job.atMs(), null, random.nextBoolean(), "trace"),
+                    2 * LIMIT_BYTES,
+                    put.spareTicks(),
+                    put.sentMs());
+        }
+        if (command instanceof QueueCommand.Offer offer) {
+            final var policy =
+                    new RetryPolicy(1, 4, random.nextInt(2), 3, random.nextInt(3), random.nextBoolean() ? 2 : null);
+            final var declared = new Declaration(
+                    "job " + random.nextInt(2), Bytes.of(new byte[1]), "every PT" + (1 + random.nextInt(3)) + "S");
+            final var terms =
+                    new ConsumerTerms(policy, random.nextBoolean() ? List.of(declared) : null, random.nextInt(4) == 0);
+            final List<String> ended = state.jobs().byId().keySet().stream()
+                    .filter(id -> random.nextBoolean())
+                    .toList();
+            return new QueueCommand.Offer(
+                    offer.consumer(), offer.slots(), offer.seenSlots(), random.nextInt(5) == 0, terms, ended);
+        }
+        if (command instanceof QueueCommand.Settle settle && random.nextBoolean()) {
+            final StoredJob job =
+                    state.jobs().byId().get(settle.settlements().get(0).claim().id());
+            return new QueueCommand.Settle(List.of(
+                    job.trail().lastToken() == null
+                            ? new QueueCommand.Settlement(
+                                    settle.settlements().get(0).claim(),
+                                    new JobEnd(
+                                            Ending.FAILED,
+                                            "",
+                                            random.nextBoolean() ? 1 : null,
+                                            random.nextBoolean(),
+                                            false))
+                            : new QueueCommand.Settlement(
+                                    new JobClaim(job.id(), job.trail().lastToken()), JobEnd.of(Ending.DONE, ""))));
+        }
+        return command;
     }
 
     private static void assertConsistent(final QueueState state) {
@@ -73,8 +174,7 @@ final class QueueStateTest {
         assertThat(jobs.bytes())
                 .isEqualTo(jobs.byId().values().stream()
                         .mapToLong(StoredJob::bytes)
-                        .sum())
-                .isLessThanOrEqualTo(LIMIT_BYTES);
+                        .sum());
         assertThat(Stream.of(Phase.values())
                         .mapToInt(phase -> jobs.in(phase).size())
                         .sum())
@@ -87,9 +187,6 @@ final class QueueStateTest {
                         .map(StoredJob::id)
                         .sorted()
                         .toList());
-        assertThat(jobs.in(Phase.READY).isEmpty() || state.consumers().free().isEmpty())
-                .as("no job waits beside a free slot")
-                .isTrue();
     }
 
     private static QueueCommand anyCommand(final QueueState state, final Random random, final long nowMs) {
@@ -118,7 +215,8 @@ final class QueueStateTest {
                         random.nextInt(4),
                         random.nextInt(3),
                         random.nextBoolean(),
-                        new RetryPolicy(1, 2, random.nextInt(2), 3));
+                        ConsumerTerms.of(new RetryPolicy(1, 2, random.nextInt(2), 3)),
+                        List.of());
             case 3 -> new QueueCommand.Withdraw(random.nextInt(2));
             case 4 -> new QueueCommand.Extend(claim, random.nextInt(5));
             case 5 -> new QueueCommand.Tick(state.tick() + random.nextInt(2));
@@ -127,7 +225,7 @@ final class QueueStateTest {
                 new QueueCommand.Plan(List.of(new QueueCommand.Occurrence(job.id(), job.rank(), job.dueMs() + 1_000)));
             default ->
                 new QueueCommand.Settle(List.of(new QueueCommand.Settlement(
-                        claim, List.of(Ending.values()).get(random.nextInt(4)), "error")));
+                        claim, JobEnd.of(List.of(Ending.values()).get(random.nextInt(4)), "error"))));
         };
     }
 }

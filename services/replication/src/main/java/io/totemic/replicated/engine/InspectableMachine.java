@@ -74,6 +74,16 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return state;
     }
 
+    /** Whether {@link #retain} follows other rules when those that stayed include the mark of the second edition. */
+    default boolean hasEditions() {
+        return false;
+    }
+
+    /** The state as it is sent to a build that knows only the first edition. */
+    default S inFirstEdition(final S state) {
+        return state;
+    }
+
     /** The size of a state. Called after each command. */
     default Footprint footprintOf(final S state) {
         return Footprint.of(estimateBytes(state));

@@ -280,11 +280,12 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
-        snapshots.take(
-                effect.round(),
-                !effect.hasGuests() && machine instanceof InspectableMachine<S, C, R> inspectable
-                        ? inspectable.withoutGuests(state)
-                        : state);
+        S sent = state;
+        if (machine instanceof InspectableMachine<S, C, R> inspectable) {
+            sent = effect.isSecondEdition() ? sent : inspectable.inFirstEdition(sent);
+            sent = effect.hasGuests() ? sent : inspectable.withoutGuests(sent);
+        }
+        snapshots.take(effect.round(), sent);
     }
 
     @Override

@@ -117,6 +117,18 @@ final class RepeatableMachine<S, C, R>
     }
 
     @Override
+    public boolean hasEditions() {
+        return rules != null && rules.machine().hasEditions();
+    }
+
+    @Override
+    public Remembered<S, R> inFirstEdition(final Remembered<S, R> state) {
+        return rules == null
+                ? state
+                : new Remembered<>(rules.machine().inFirstEdition(state.state()), state.answered(), state.guests());
+    }
+
+    @Override
     public Remembered<S, R> initialState() {
         return new Remembered<>(machine.initialState(), Sessions.none());
     }

@@ -167,7 +167,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         services.resources().configured().size() == 1,
                         usage == Usage.LEASED_READS,
                         resources.kept().isPresent(),
-                        machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasGuests()),
+                        machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasGuests(),
+                        machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasEditions()),
                 new Replica.Past(
                         stored.number(),
                         stored.ringSeq(),

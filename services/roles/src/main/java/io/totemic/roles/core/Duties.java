@@ -42,6 +42,7 @@ public final class Duties {
     private final Map<String, Duty> duties = new LinkedHashMap<>();
     private final Set<Duty> engaged = new HashSet<>();
     private final Set<Duty> lackingRoom = new LinkedHashSet<>();
+
     private final BackOff backOff = new BackOff();
     private final Lanes lanes;
 
@@ -53,6 +54,9 @@ public final class Duties {
     private boolean isClosed;
     private boolean hasNewCondition;
 
+    /** Whether {@code onActive} has returned since the start, or since the last failure. */
+    private boolean hasProvedAble;
+
     public Duties(
             final NodeId self,
             final RoleMessage.Offer offer,
@@ -63,6 +67,13 @@ public final class Duties {
         maxActive = offer.maxActive();
         lanes = new Lanes(Beat.ticksOf(listenerTimeoutMs));
         offer.workloads().forEach(workload -> duties.put(workload, new Duty(workload)));
+    }
+
+    /** The node lists these workloads from now on. It gives up the others at once. */
+    public void onWorkloads(final Set<String> listed) {
+        listed.forEach(workload -> duties.computeIfAbsent(workload, Duty::new));
+        duties.values().forEach(duty -> duty.isListed = listed.contains(duty.workload));
+        reviewAll();
     }
 
     /** Orders for workloads that this node does not list are ignored. */
@@ -100,14 +111,19 @@ public final class Duties {
     /** The table has no room for the request. */
     public void onRefused(final String workload) {
         RareBranch.LOCK_OF_A_ROLE_REFUSED.reach();
-        fail(duties.get(workload));
-        review(duties.get(workload));
+        Optional.ofNullable(duties.get(workload)).ifPresent(duty -> {
+            fail(duty);
+            review(duty);
+        });
     }
 
     public void onReturned(final String workload, final Outcome outcome) {
         final Duty duty = duties.get(workload);
         if (outcome == Outcome.THREW || lanes.isOverdue(duty)) {
             fail(duty);
+        } else if (outcome == Outcome.RETURNED && lanes.methodOf(duty) == Method.ACTIVE) {
+            hasNewCondition |= !hasProvedAble;
+            hasProvedAble = true;
         }
         if (lanes.leave(duty) == Method.RELEASED) {
             setTold(duty, Told.NOTHING);
@@ -125,6 +141,7 @@ public final class Duties {
     }
 
     public void onTick() {
+        duties.values().removeIf(duty -> !duty.isListed && !engaged.contains(duty) && !lanes.isRunning(duty));
         final boolean hasPauseEnded = backOff.onTick();
         final boolean haveLanesChanged = lanes.onTick((duty, method) -> {
             RareBranch.ROLE_LISTENER_OVERDUE.reach();
@@ -168,19 +185,22 @@ public final class Duties {
                 isDraining,
                 backOff.isPausing(),
                 duties.values().stream()
-                        .filter(this::refuses)
+                        .filter(duty -> duty.isListed && refuses(duty))
                         .map(duty -> duty.workload)
-                        .collect(Collectors.toCollection(LinkedHashSet::new)));
+                        .collect(Collectors.toCollection(LinkedHashSet::new)),
+                !hasProvedAble);
     }
 
     private void fail(final Duty duty) {
         duty.isEnding = true;
+        hasProvedAble = false;
         backOff.onFailure(duty.workload);
         hasNewCondition = true;
     }
 
     private boolean refuses(final Duty duty) {
         return isClosed
+                || !duty.isListed
                 || backOff.refuses(duty.workload)
                 || lanes.isOverdue(duty)
                 || (lanes.isClogged() && (duty.told != Told.ACTIVE || duty.mustStop()));

@@ -33,6 +33,9 @@ final class Duty {
 
     boolean isLost;
 
+    /** False once the application has removed the workload. */
+    boolean isListed = true;
+
     /** Whether the node gives the role up. This is not taken back, since the application may have noticed. */
     boolean isEnding;
 

@@ -63,6 +63,10 @@ final class Lanes {
         return hasRoom(lane);
     }
 
+    Method methodOf(final Duty duty) {
+        return running.get(duty).method;
+    }
+
     /** Returns the method that has returned. */
     Method leave(final Duty duty) {
         return running.remove(duty).method;

@@ -40,6 +40,9 @@ public final class Planner {
     private final Deque<Plan.Move> moves = new ArrayDeque<>();
     private final Deque<Seat> moving = new ArrayDeque<>();
 
+    /** For each node that has yet to prove able, the one running role that was moved to it. */
+    private final Map<NodeId, Seat> trials = new HashMap<>();
+
     /** What this node has ordered last, or has heard from another planner. */
     private Map<Seat, Order> orders = new LinkedHashMap<>();
 
@@ -75,6 +78,9 @@ public final class Planner {
 
     public void onCondition(final GroupMember sender, final Condition condition) {
         conditions.put(sender, condition);
+        if (!condition.isUnproven() || condition.isBackingOff()) {
+            trials.remove(sender.node());
+        }
         isPlanDue = true;
     }
 
@@ -118,6 +124,11 @@ public final class Planner {
         isReviewDue = false;
         final Map<Seat, Order> changes = new LinkedHashMap<>();
         if (isPlanDue) {
+            trials.entrySet()
+                    .removeIf(trial -> orders.getOrDefault(trial.getValue(), Order.NONE)
+                                    .line()
+                                    .indexOf(trial.getKey())
+                            != 0);
             final List<Participant> nodes = participants();
             if (nodes.isEmpty() || (nodes.size() < Set.copyOf(present).size() && calmTicks < OFFER_TICKS)) {
                 return Optional.empty();
@@ -139,10 +150,16 @@ public final class Planner {
     /** A node that has opened its roles again can be in the group twice. The later member counts. */
     private List<Participant> participants() {
         final SortedMap<NodeId, Participant> nodes = new TreeMap<>();
-        offers.forEach((member, offer) -> nodes.put(
-                member.node(), new Participant(member.node(), offer, conditions.getOrDefault(member, Condition.WELL))));
+        offers.forEach((member, offer) ->
+                nodes.put(member.node(), new Participant(member.node(), offer, conditionOf(member))));
         nodes.keySet().retainAll(present);
         return List.copyOf(nodes.values());
+    }
+
+    /** A node that is on trial gets no further role, like one that backs off. */
+    private Condition conditionOf(final GroupMember member) {
+        final Condition told = conditions.getOrDefault(member, Condition.WELL);
+        return trials.containsKey(member.node()) ? new Condition(told.isDraining(), true, told.refused(), true) : told;
     }
 
     private void plan(final List<Participant> nodes, final Queues queues, final Map<Seat, Order> changes) {
@@ -185,6 +202,14 @@ public final class Planner {
             orders.put(move.seat(), move.order());
             changes.put(move.seat(), move.order());
             moving.add(move.seat());
+            final NodeId successor = move.order().line().get(0);
+            if (participants().stream()
+                    .anyMatch(node ->
+                            node.node().equals(successor) && node.condition().isUnproven())) {
+                trials.put(successor, move.seat());
+                moves.clear();
+                isPlanDue = true;
+            }
         }
     }
 }

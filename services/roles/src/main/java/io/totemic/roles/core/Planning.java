@@ -52,7 +52,7 @@ final class Planning {
         keepHolders();
         keepMoves();
         seating.vacancies().forEach(seat -> prepared.get(seat).stream()
-                .filter(node -> seating.canTake(node, seat))
+                .filter(node -> seating.canTake(node, seat) && !isBetterElsewhere(seat, node))
                 .findFirst()
                 .ifPresent(node -> seating.give(seat, node)));
         seating.chooseReserve(missing);
@@ -92,12 +92,31 @@ final class Planning {
                 .filter(seat -> seating.takenBeside(seat) == taken)
                 .forEach(this::giveToLightest));
         // Nobody has begun to work on these seats, so they move for free.
-        new Balancing(seating, vacant::get, node -> true, step -> true).run();
+        final boolean isAnyRunning = vacant.stream().anyMatch(this::isRunning);
+        new Balancing(seating, vacant::get, node -> !isAnyRunning || !isBackingOff(node), step -> true).run();
+    }
+
+    /** A role that still runs, as on a node that drains, goes to a node in doubt only if no other can take it. */
+    private boolean isBetterElsewhere(final int seat, final int node) {
+        return isBackingOff(node)
+                && isRunning(seat)
+                && seating.allNodes().anyMatch(other -> !isBackingOff(other) && seating.canTake(other, seat));
+    }
+
+    private boolean isRunning(final int seat) {
+        final int holder = holderOf(seating.seats.get(seat));
+        return holder != Seating.NOBODY
+                && seating.nodes.get(holder).condition().isDraining()
+                && !seating.nodes.get(holder).refuses(seating.seats.get(seat).workload());
+    }
+
+    private boolean isBackingOff(final int node) {
+        return seating.nodes.get(node).condition().isBackingOff();
     }
 
     private void giveToLightest(final int seat) {
         seating.allNodes()
-                .filter(node -> seating.canTake(node, seat))
+                .filter(node -> seating.canTake(node, seat) && !isBetterElsewhere(seat, node))
                 .reduce((one, other) -> seating.weightOf(other) < seating.weightOf(one) ? other : one)
                 .ifPresent(node -> seating.give(seat, node));
     }
@@ -137,10 +156,9 @@ final class Planning {
             running.set(seat, holder != Seating.NOBODY && holder == holderOf(seating.seats.get(seat)));
         }
         final Balancing balancing = new Balancing(
-                seating,
-                running::get,
-                node -> !seating.nodes.get(node).condition().isBackingOff(),
-                step -> orders.get(seating.seats.get(step.seat())).line().contains(seating.idOf(step.to())));
+                seating, running::get, node -> !isBackingOff(node), step -> orders.get(seating.seats.get(step.seat()))
+                        .line()
+                        .contains(seating.idOf(step.to())));
         return balancing.run().stream().map(step -> moveOf(step, orders)).toList();
     }
 

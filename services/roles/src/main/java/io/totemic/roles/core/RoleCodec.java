@@ -49,6 +49,9 @@ public final class RoleCodec {
         } else if (message instanceof Condition condition) {
             out.put(CONDITION).put(flag(condition.isDraining())).put(flag(condition.isBackingOff()));
             writeAll(condition.refused(), this::writeText);
+            if (condition.isUnproven()) {
+                room(1).put(flag(true));
+            }
         } else if (message instanceof Orders orders) {
             out.put(ORDERS)
                     .putLong(orders.basis().life())
@@ -98,7 +101,9 @@ public final class RoleCodec {
         try {
             return switch (in.get()) {
                 case OFFER -> Optional.of(readOffer(in));
-                case CONDITION -> Optional.of(new Condition(in.get() != 0, in.get() != 0, readTexts(in)));
+                case CONDITION ->
+                    Optional.of(new Condition(
+                            in.get() != 0, in.get() != 0, readTexts(in), in.hasRemaining() && in.get() != 0));
                 case ORDERS ->
                     Optional.of(new Orders(
                             new Place(in.getLong(), in.getLong()), in.get() != 0, readNodes(in), readOrders(in)));

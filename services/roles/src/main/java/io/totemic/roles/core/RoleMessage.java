@@ -22,10 +22,17 @@ public sealed interface RoleMessage {
      *
      * @param isBackingOff whether no running role may be moved to it for the sake of balance
      * @param refused the workloads that it gives up by itself, and does not take
+     * @param isUnproven whether no {@code onActive} has returned since its start or its last failure
      */
-    record Condition(boolean isDraining, boolean isBackingOff, Set<String> refused) implements RoleMessage {
+    record Condition(boolean isDraining, boolean isBackingOff, Set<String> refused, boolean isUnproven)
+            implements RoleMessage {
 
         static final Condition WELL = new Condition(false, false, Set.of());
+
+        /** As a build sends it that does not say whether the node has proved able. */
+        public Condition(final boolean isDraining, final boolean isBackingOff, final Set<String> refused) {
+            this(isDraining, isBackingOff, refused, false);
+        }
     }
 
     /**

@@ -41,8 +41,13 @@ final class RoleCodecTest {
     void shouldKeepItsSpellingAndIgnoreLaterFields() {
         SPELLINGS.forEach((spelling, message) -> {
             assertThat(RoleCodec.encode(message)).isEqualTo(bytesOf(spelling));
-            assertThat(RoleCodec.decode(bytesOf(spelling + "ff"))).contains(message);
+            assertThat(RoleCodec.decode(bytesOf(spelling))).contains(message);
+            // The first byte after a condition says whether its node is unproven.
+            assertThat(RoleCodec.decode(bytesOf(spelling + "00 ff"))).contains(message);
         });
+        final RoleMessage unproven = new RoleMessage.Condition(false, false, Set.of(), true);
+        assertThat(RoleCodec.encode(unproven)).isEqualTo(bytesOf("02 00 00 00000000 01"));
+        assertThat(RoleCodec.decode(bytesOf("02 00 00 00000000 01 ff"))).contains(unproven);
         assertThat(new Seat("a#1", 12).key()).isEqualTo("a#1#12");
         assertThat(Seat.ofKey("a#1#12")).contains(new Seat("a#1", 12));
         assertThat(Seat.ofKey(Queues.PRESENCE)).isEmpty();

@@ -15,12 +15,18 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.core.LogEntry;
 import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
@@ -29,21 +35,37 @@ import java.util.stream.Stream;
 /** The commands, results and snapshots of queues, by the first byte. What is decoded must also be applicable. */
 public final class QueueTarget implements FuzzTarget {
 
-    private static final QueueMachine MACHINE = new QueueMachine(null, PayloadCodec.BYTES);
+    private static final QueueMachine MACHINE =
+            new QueueMachine(null, PayloadCodec.BYTES, InstantSource.fixed(Instant.EPOCH));
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final GroupMember SENDER = new GroupMember(NodeId.of(1), 1);
     private static final Place PLACE = new Place(1, 1);
+    private static final QueueState SECOND =
+            MACHINE.retain(QueueState.EMPTY, new TreeSet<>(List.of(LogEntry.Agreed.SECOND_EDITION)), PLACE);
     private static final Bytes VALUE = Bytes.of(new byte[] {1, 2});
     private static final JobClaim CLAIM = new JobClaim("a", PLACE);
     private static final List<QueueCommand> COMMANDS = List.of(
             new QueueCommand.Put(new NewJob("a", VALUE, 0, null, null), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob("b", VALUE, 0, null, "every PT1S"), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob(null, VALUE, 0, 99L, null), 9_000, 1, 5),
-            new QueueCommand.Offer(1, 2, 0, false, RetryPolicy.DEFAULT),
+            new QueueCommand.Offer(1, 2, 0, false, ConsumerTerms.of(RetryPolicy.DEFAULT), List.of()),
+            new QueueCommand.Put(new NewJob("a", VALUE, 0, null, null, true, "trace"), 9_000, 0, 5),
+            new QueueCommand.Offer(
+                    2,
+                    1,
+                    0,
+                    false,
+                    new ConsumerTerms(
+                            new RetryPolicy(1, 1, 0, 0, 2, 3),
+                            List.of(new Declaration("c", VALUE, "every PT2S")),
+                            true),
+                    List.of("a")),
+            new QueueCommand.Settle(
+                    List.of(new QueueCommand.Settlement(CLAIM, new JobEnd(Ending.FAILED, "why", 4, false, false)))),
             new QueueCommand.ReportClock(7, 1),
             new QueueCommand.Plan(List.of(new QueueCommand.Occurrence("b", 1, 9))),
             new QueueCommand.Extend(CLAIM, 3),
-            new QueueCommand.Settle(List.of(new QueueCommand.Settlement(CLAIM, Ending.RETURNED, "why"))),
+            new QueueCommand.Settle(List.of(new QueueCommand.Settlement(CLAIM, JobEnd.of(Ending.RETURNED, "why")))),
             new QueueCommand.Tick(1));
 
     private static QueueState after(final QueueState first) {
@@ -67,7 +89,7 @@ public final class QueueTarget implements FuzzTarget {
             }
             state = input[0] == 1
                     ? STATES.decode(rest)
-                    : MACHINE.apply(after(QueueState.EMPTY), QueueCodecs.COMMANDS.decode(rest), SENDER, PLACE)
+                    : MACHINE.apply(after(SECOND), QueueCodecs.COMMANDS.decode(rest), SENDER, PLACE)
                             .state();
         } catch (final UnreadableMessageException refused) {
             return false;
@@ -84,7 +106,8 @@ public final class QueueTarget implements FuzzTarget {
         return Stream.concat(
                         Stream.of(
                                 seed(0, QueueCodecs.RESULTS.encode(QueueResult.of(true))),
-                                seed(1, STATES.encode(after(QueueState.EMPTY)))),
+                                seed(1, STATES.encode(after(QueueState.EMPTY))),
+                                seed(1, STATES.encode(after(SECOND)))),
                         COMMANDS.stream().map(command -> seed(2, QueueCodecs.COMMANDS.encode(command))))
                 .toList();
     }

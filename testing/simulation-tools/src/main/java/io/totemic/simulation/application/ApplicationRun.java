@@ -20,6 +20,10 @@ import java.util.stream.IntStream;
 /** One run of a whole application through a few faults and procedures, all drawn from the seed of its cluster. */
 public final class ApplicationRun {
     private static final int EPISODES = 3;
+
+    /** One run in so many ends with a deploy, which lasts as long as all other episodes together. */
+    private static final int DEPLOY_IN = 4;
+
     private static final long LAST_RING_OF_COROSYNC = 40;
     private static final Duration CALM_MAX = Duration.ofMillis(1_500);
 
@@ -90,12 +94,20 @@ public final class ApplicationRun {
             final Episodes.Choice choice =
                     Episodes.draw(stage, number == 0 && stage.setup().hasOldRings() && stage.isDrawn(2));
             stage.runFor(stage.upTo(CALM_MAX));
-            findings.tell(choice.name().toUpperCase(Locale.ROOT));
-            findings.count("episodes: " + choice.name());
-            choice.episode().play(cast);
-            findings.tell("repair");
-            checkpoint.pass();
+            play(choice.name(), choice.episode(), cast);
         }
+        final Episode deploy = new Deploy();
+        if (stage.isDrawn(DEPLOY_IN) && deploy.isPossible(stage)) {
+            play("deploy", deploy, cast);
+        }
+    }
+
+    private void play(final String name, final Episode episode, final Episode.Cast cast) {
+        findings.tell(name.toUpperCase(Locale.ROOT));
+        findings.count("episodes: " + name);
+        episode.play(cast);
+        findings.tell("repair");
+        cast.checkpoint().pass();
     }
 
     private void prepareHosts() {
@@ -118,6 +130,7 @@ public final class ApplicationRun {
             }
             if (setup.isOlderBuild()) {
                 final Capabilities newest = Capabilities.NONE
+                        .plus(Capability.CONTAINED_FAILURES.number())
                         .plus(Capability.LASTING_SESSIONS.number())
                         .plus(Capability.JOINT_GUARANTEES.number())
                         .plus(Capability.BUSY_NETWORKS.number());

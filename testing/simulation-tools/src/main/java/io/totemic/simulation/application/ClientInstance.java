@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.PayloadCodec;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.map.SharedMap;
@@ -80,6 +81,11 @@ final class ClientInstance extends Instance {
     @Override
     WorkQueue<String> queue(final String name) {
         return client.totemic().queue(name, String.class);
+    }
+
+    @Override
+    WorkQueue<String> queue(final String name, final PayloadCodec<String> codec) {
+        return client.totemic().queue(name, codec);
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.PayloadCodec;
 import io.totemic.lock.Election;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -50,6 +51,8 @@ abstract class Instance {
     abstract SharedMap<String, String> map(String mapName);
 
     abstract WorkQueue<String> queue(String queueName);
+
+    abstract WorkQueue<String> queue(String queueName, PayloadCodec<String> codec);
 
     abstract Topic<String> topic(String topicName);
 

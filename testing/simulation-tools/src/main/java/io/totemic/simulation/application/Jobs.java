@@ -25,9 +25,12 @@ final class Jobs implements Workload {
     private static final int SLOTS = 2;
     private static final Duration WORK_MAX = Duration.ofMillis(200);
 
-    /** No claim runs out in a run, so the job of a sick consumer returns only if the cluster takes it back. */
-    private static final Redelivery PATIENT =
-            Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)).withMaxAttempts(1_000);
+    /** No claim runs out, so the job of a sick consumer returns only if the cluster takes it back. It then waits for
+     * nothing, so that the limits of time hold for the takeover alone. {@link Deploy} has the default rules. */
+    private static final Redelivery PATIENT = Redelivery.RENEWING
+            .withMaxAttempts(1_000)
+            .withBackoff(Duration.ZERO, Duration.ZERO)
+            .withPauseAfterLoss(Duration.ZERO);
 
     private record Running(String name, Duration end, CompletableFuture<Void> done) {}
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
@@ -110,6 +111,11 @@ final class NodeInstance extends Instance {
     @Override
     WorkQueue<String> queue(final String name) {
         return ReplicatedQueue.open(totemic, name, QueueSettings.of(String.class));
+    }
+
+    @Override
+    WorkQueue<String> queue(final String name, final PayloadCodec<String> codec) {
+        return ReplicatedQueue.open(totemic, name, QueueSettings.of(codec));
     }
 
     @Override

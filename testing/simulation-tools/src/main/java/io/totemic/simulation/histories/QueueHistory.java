@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ import java.util.stream.IntStream;
 final class QueueHistory implements History {
 
     private static final String NAME = "jobs";
+    private static final String SYNC = "sync";
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration STEP = Duration.ofMillis(80);
@@ -59,7 +61,8 @@ final class QueueHistory implements History {
     private static final Redelivery RULES = Redelivery.DEFAULT
             .withAckWait(ACK_WAIT)
             .withMaxAttempts(JobLedger.MAX_ATTEMPTS)
-            .withBackoff(SECOND, SECOND);
+            .withBackoff(SECOND, SECOND)
+            .withPauseAfterLoss(ACK_WAIT);
 
     /** Berlin's clocks go from 02:00 to 03:00. */
     private static final Instant SUMMER = Instant.parse("2030-03-31T01:00:00Z");
@@ -112,6 +115,8 @@ final class QueueHistory implements History {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private Variation variation;
     private int wrongClock;
+    private Duration syncAsked = Duration.ZERO;
+    private Duration syncBegun = Duration.ZERO;
     private boolean isProducing;
     private boolean isFaulty;
 
@@ -244,6 +249,8 @@ final class QueueHistory implements History {
                     jobs.onIdTaken(id);
                 }
             });
+        } else if (lot == 13 || lot == 14) {
+            resubmit(user.queue);
         } else if (lot == 12 && isFaulty) {
             injectFault(clients.get(random.nextInt(clients.size())));
         } else if (lot == 10) {
@@ -271,13 +278,30 @@ final class QueueHistory implements History {
                 });
     }
 
+    /** Asks for one more run of the same job, whose runs last long enough for some calls to meet one. */
+    private void resubmit(final WorkQueue<String> queue) {
+        final Duration asked = cluster.now();
+        queue.resubmit(SYNC, SYNC).thenAccept(found -> {
+            count("resubmitted: " + found);
+            syncAsked = Collections.max(List.of(syncAsked, asked));
+        });
+    }
+
     private CompletionStage<?> handle(final User user, final Job<String> job) {
         count("deliveries");
-        job.whenLost().thenRun(() -> count("claims lost"));
+        // The late success of a handler that has not asked for its loss counts.
+        final boolean asksForLoss = random.nextBoolean();
+        if (asksForLoss) {
+            job.whenLost().thenRun(() -> count("claims lost"));
+        }
         if (timers.containsKey(job.id())) {
             timers.get(job.id()).onDelivered(job, clocks.now());
             counts.merge("occurrences skipped", job.skipped(), Long::sum);
             return user.work(Duration.ofMillis(random.nextInt(1_500)));
+        }
+        if (job.value().equals(SYNC)) {
+            syncBegun = cluster.now();
+            return user.work(SECOND);
         }
         final JobLedger.Entry entry = jobs.onDelivered(job, clocks.now());
         if (entry.kind == JobLedger.Kind.POISON || (entry.kind == JobLedger.Kind.FAILS_ONCE && job.attempt() == 1)) {
@@ -299,7 +323,7 @@ final class QueueHistory implements History {
                         })
                 .thenRun(() -> entry.isDone = true);
         // Some handlers return without their work when they hear of a loss.
-        if (random.nextBoolean()) {
+        if (asksForLoss) {
             job.whenLost().thenRun(() -> work.complete(null));
         }
         return work;
@@ -322,6 +346,10 @@ final class QueueHistory implements History {
         final List<DeadJob<String>> dead = cluster.await(first().dead(), LAST);
         counts.put("dead jobs", (long) dead.size());
         jobs.checkEnd(dead);
+        if (syncBegun.compareTo(syncAsked) < 0
+                && dead.stream().noneMatch(job -> job.value().equals(SYNC))) {
+            mistakes.add("Q8 OneMoreRun: no run has begun after the last resubmit");
+        }
         timers.forEach((id, timer) -> timer.check(
                 id.equals("night") ? SUMMER : began,
                 id.equals("night") ? SUMMER : healed,

@@ -116,7 +116,11 @@ final class SimulatedQueueTest {
         first.consume(1, delivered::add);
 
         assertThat(awaitDelivery(1, SOON).value()).isEqualTo("good");
-        assertThat(await(first.dead())).singleElement().asString().contains("cannot be decoded");
+        cluster.runFor(A_WHILE);
+        assertThat(await(first.dead())).singleElement().satisfies(job -> {
+            assertThat(job.error()).contains("cannot be decoded");
+            assertThat(job.cause()).isEqualTo(DeadJob.Cause.UNREADABLE);
+        });
     }
 
     @SimulatedTest(seeds = 2)
@@ -145,6 +149,10 @@ final class SimulatedQueueTest {
             default -> first.close();
         }
 
+        if (cluster.seed() % 3 == 0) {
+            cluster.runFor(Duration.ofMinutes(1));
+            assertThat(delivered).as("the job waits for its node").hasSize(1);
+        }
         final Job<String> again = awaitDelivery(2, Duration.ofSeconds(25));
         assertThat(again.attempt()).isEqualTo(cluster.seed() % 3 == 0 ? 2 : 1);
         assertThat(again.token()).isGreaterThan(delivered.get(0).token());
@@ -295,8 +303,8 @@ final class SimulatedQueueTest {
     void shouldSayWhyItRefuses(final SimulatedCluster given) {
         start(given);
         assertThat(failureOf(first.put("x".repeat(1_100_000)))).contains("REFUSED", "1048576 bytes");
-        assertThat(failureOf(first.repeat("a", "", Schedule.cron("0 0 30 2 *", ZoneOffset.UTC))))
-                .contains("REFUSED", "never due");
+        await(first.repeat("a", "", Schedule.cron("@yearly", ZoneOffset.UTC)));
+        assertThat(failureOf(first.resubmit("a", ""))).contains("REFUSED", "repeated job");
         second.close();
         assertThat(failureOf(second.put("a"))).contains("REFUSED");
         assertThat(failureOf(open(2, TEXTS.withLimitBytes(100)).put("a"))).contains("FULL", "withLimitBytes");

@@ -330,4 +330,79 @@ final class RolesTest {
         cluster.await(drained, STARTED);
         assertThat(loads(cluster.runFor(SOON), all)).containsExactly(0, 15, 15);
     }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldTryOneRoleAfterEachPauseOfABrokenNode(final SimulatedCluster cluster) {
+        final List<String> shards =
+                IntStream.range(0, 30).mapToObj(number -> "shard " + number).toList();
+        cluster.start().awaitOneRing();
+        final List<Application> all = new ArrayList<>();
+        for (int node = 1; node <= 3; node++) {
+            cluster.runFor(STARTED);
+            all.add(new Application(cluster.totemic(node), shards, PAIR));
+        }
+        all.get(2).onActive = work -> {
+            throw new IllegalStateException("wrong password for the database");
+        };
+        cluster.runFor(Duration.ofMinutes(2));
+        all.get(2).calls.clear();
+
+        cluster.runFor(Duration.ofMinutes(3));
+        assertThat(all.get(2).calls)
+                .filteredOn(call -> call.startsWith("active"))
+                .hasSizeBetween(4, 6);
+
+        all.get(2).calls.clear();
+        cluster.await(all.get(0).roles.drain(), STARTED);
+        cluster.runFor(SOON);
+        assertThat(all.get(1).active()).hasSize(30);
+        assertThat(all.get(2).calls)
+                .filteredOn(call -> call.startsWith("active"))
+                .hasSizeLessThanOrEqualTo(1);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldMoveNoFurtherRoleWhileTheFirstStartOfANodeHangs(final SimulatedCluster cluster) {
+        cluster.start().awaitOneRing();
+        final Redundancy eager = PAIR.withRebalanceDelay(SOON);
+        final Application first = new Application(cluster.totemic(1), SIX, eager);
+        final Application keeper = new Application(cluster.totemic(3), List.of(), eager);
+        final Application second = new Application(cluster.runFor(STARTED).totemic(2), SIX, eager);
+        // The next call after its standbys are ready is the first onActive.
+        cluster.runUntil(() -> second.calls.size() == SIX.size(), STARTED);
+        second.isBlocked = true;
+
+        cluster.runFor(STARTED.multipliedBy(3));
+        assertThat(first.active()).hasSize(5);
+
+        second.unblock();
+        cluster.runFor(STARTED);
+        assertThat(List.of(
+                        first.active().size(),
+                        second.active().size(),
+                        keeper.active().size()))
+                .containsExactly(3, 3, 0);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldAddAndRemoveWorkloadsWithoutTouchingTheOthers(final SimulatedCluster cluster) {
+        final ServicePerNode<Application> all = start(cluster, SIX, PAIR);
+        final List<Application> nodes = List.of(all.on(1), all.on(2), all.on(3));
+        nodes.forEach(node -> node.calls.clear());
+
+        nodes.forEach(node -> node.roles.add(List.of("g")));
+        nodes.forEach(node -> node.roles.remove(List.of("a")));
+        cluster.runFor(SOON);
+
+        assertThat(nodes).flatMap(Application::active).containsExactlyInAnyOrder("b", "c", "d", "e", "f", "g");
+        assertThat(all.on(1).roles.owners()).doesNotContainKey("a");
+        assertThat(nodes)
+                .flatMap(node -> node.calls)
+                .contains("released a")
+                .doesNotContain("active b", "active c", "active d", "active e", "active f");
+
+        all.on(2).roles.add(List.of("a"));
+        cluster.runFor(SOON);
+        assertThat(all.on(2).active()).contains("a");
+    }
 }

@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.queue.Job;
 import io.totemic.queue.JobCounts;
 import io.totemic.queue.QueueSettings;
+import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
@@ -36,6 +37,10 @@ import picocli.CommandLine.Option;
 public final class QueueWorkerCommand implements Callable<Integer> {
     private static final int IN_FLIGHT = 128;
     private static final int SLOTS = 128;
+
+    /** The scenario kills nodes itself, so no job is under suspicion. */
+    private static final Redelivery PROMPT = Redelivery.DEFAULT.withPauseAfterLoss(Duration.ZERO);
+
     private static final long PUT_INTERVAL_NS = 2_000_000;
 
     /** So that each fault meets jobs that have begun and are not done. */
@@ -66,8 +71,8 @@ public final class QueueWorkerCommand implements Callable<Integer> {
         jobs = ReplicatedQueue.open(totemic, "jobs", QueueSettings.of(Long.class));
         final WorkQueue<Long> timers = ReplicatedQueue.open(totemic, "timers", QueueSettings.of(Long.class));
         totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
-        jobs.consumeAsync(SLOTS, this::work);
-        timers.consume(1, job -> {
+        jobs.consumeAsync(SLOTS, PROMPT, this::work);
+        timers.consume(1, PROMPT, job -> {
             final long dueMs = job.due().toEpochMilli();
             follow("timer " + dueMs, job);
             Child.report("FIRED " + dueMs + " " + job.skipped() + " " + System.currentTimeMillis());

@@ -382,6 +382,11 @@ final class Agreement {
         return told.get(report.member()).novelty();
     }
 
+    /** Whether all members know the second edition of the rules of queues. */
+    boolean admitsSecondEdition() {
+        return admitsGuests() && capabilities.has(Capability.CONTAINED_FAILURES);
+    }
+
     /** Whether all members know the sessions of clients. */
     boolean admitsGuests() {
         return capabilities.has(Capability.LASTING_SESSIONS);

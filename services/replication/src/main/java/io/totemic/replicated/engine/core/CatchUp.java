@@ -126,12 +126,14 @@ final class CatchUp {
             return;
         }
         final Optional<Version> base = earliestBase(agreement.basesOfLagging())
-                .filter(earliest -> agreement.admitsGuests() || !tail.mayHaveGuestsAfter(earliest));
+                .filter(earliest -> agreement.admitsGuests() || !tail.mayHaveGuestsAfter(earliest))
+                .filter(earliest -> agreement.admitsSecondEdition() || !tail.mayNeedSecondEditionAfter(earliest));
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
         } else {
-            out.add(new StateEffect.TakeSnapshot(agreement.round(), agreement.admitsGuests()));
+            out.add(new StateEffect.TakeSnapshot(
+                    agreement.round(), agreement.admitsGuests(), agreement.admitsSecondEdition()));
         }
     }
 

@@ -68,7 +68,7 @@ final class History {
     void applyRound(
             final Agreement agreement,
             final Position decidedAt,
-            final boolean hasGuests,
+            final ReplicaSettings settings,
             final Effects<ReplicaEffect> out) {
         final Version before = version;
         final Version begun = agreement.isNewLife() || agreement.isAdoption()
@@ -84,8 +84,11 @@ final class History {
         version = begun.after(agreement.round().opener(), agreement.round().number());
         final SortedSet<GroupMember> stayed = new TreeSet<>(agreement.stayed());
         // A new life may have lost what became of the claims and writes of its guests.
-        if (hasGuests && agreement.admitsGuests() && !agreement.isNewLife()) {
+        if (settings.hasGuests() && agreement.admitsGuests() && !agreement.isNewLife()) {
             stayed.add(LogEntry.Agreed.GUESTS);
+        }
+        if (settings.hasEditions() && agreement.admitsSecondEdition()) {
+            stayed.add(LogEntry.Agreed.SECOND_EDITION);
         }
         final LogEntry.Agreed agreed =
                 new LogEntry.Agreed(version, agreement.durableReplicas(), Collections.unmodifiableSortedSet(stayed));

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
  *
  * command  u8 = 1, version, member, length i32, command
  * round    u8 = 2, version, replicas i32, number of members i32, members that stayed
+ *          u8 = 3 in its place if the round has chosen the second edition, so that an older build refuses the log
  * </pre>
  */
 public sealed interface LogEntry {
@@ -69,6 +70,9 @@ public sealed interface LogEntry {
         /** Is among those that stayed if the state keeps its guests. No replica and no guest has this number. */
         public static final GroupMember GUESTS = new GroupMember(NodeId.of(1), -1);
 
+        /** Is among those that stayed if all members have capability 40, so that a queue can follow later rules. */
+        public static final GroupMember SECOND_EDITION = new GroupMember(NodeId.of(1), -2);
+
         @Override
         public int sizeBytes() {
             return 1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES;
@@ -76,7 +80,7 @@ public sealed interface LogEntry {
 
         @Override
         public void encode(final ByteBuffer buffer) {
-            version.encode(buffer.put((byte) 2));
+            version.encode(buffer.put((byte) (stayed.contains(SECOND_EDITION) ? 3 : 2)));
             buffer.putInt(replicas).putInt(stayed.size());
             stayed.forEach(member -> put(buffer, member));
         }
@@ -119,8 +123,8 @@ public sealed interface LogEntry {
         final byte kind = bytes.take(1)[0];
         return switch (kind) {
             case 1 -> new Executed(version(bytes), member(bytes), bytes.take(bytes.takeInt()));
-            case 2 -> new Agreed(version(bytes), bytes.takeInt(), members(bytes));
-            default -> throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 or 2");
+            case 2, 3 -> new Agreed(version(bytes), bytes.takeInt(), members(bytes));
+            default -> throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 to 3");
         };
     }
 

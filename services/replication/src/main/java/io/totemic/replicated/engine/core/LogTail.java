@@ -91,6 +91,9 @@ public final class LogTail {
     /** The index of the last round that has kept guests. */
     private long lastWithGuests;
 
+    /** The index of the last round that has chosen the second edition of the rules. */
+    private long lastOfSecondEdition;
+
     private Version end = Version.UNKNOWN;
 
     /** An empty tail of a state that is sent in chunks of this length. */
@@ -114,6 +117,9 @@ public final class LogTail {
     public void add(final LogEntry entry) {
         if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.GUESTS)) {
             lastWithGuests = entry.version().index();
+        }
+        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.SECOND_EDITION)) {
+            lastOfSecondEdition = entry.version().index();
         }
         if (!end.isKnown()
                 || entry.version().life() != end.life()
@@ -201,5 +207,10 @@ public final class LogTail {
     /** Whether a replica that has never known guests might meet their commands in the entries after this version. */
     boolean mayHaveGuestsAfter(final Version base) {
         return Long.compareUnsigned(lastWithGuests, base.index()) > 0;
+    }
+
+    /** Whether a replica that knows only the first edition would apply the entries after this version wrongly. */
+    boolean mayNeedSecondEditionAfter(final Version base) {
+        return Long.compareUnsigned(lastOfSecondEdition, base.index()) > 0;
     }
 }

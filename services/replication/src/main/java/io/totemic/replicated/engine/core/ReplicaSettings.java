@@ -19,6 +19,7 @@ import java.util.Objects;
  * @param hasLeasedReads whether the replica reports in a round only when the leases of earlier rings have ended
  * @param isKeeper whether the replica goes by the settings of the other members
  * @param hasGuests whether the sessions of clients can be guests of the state
+ * @param hasEditions whether each round chooses an edition of the rules of the state
  */
 public record ReplicaSettings(
         int replicas,
@@ -29,7 +30,8 @@ public record ReplicaSettings(
         boolean isAlone,
         boolean hasLeasedReads,
         boolean isKeeper,
-        boolean hasGuests) {
+        boolean hasGuests,
+        boolean hasEditions) {
 
     public ReplicaSettings {
         require(replicas >= 0, "replicas", replicas, 0);

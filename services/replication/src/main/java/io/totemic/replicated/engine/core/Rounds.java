@@ -616,7 +616,7 @@ public final class Rounds {
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
-        history.applyRound(agreement, decidedAt, settings.hasGuests(), out);
+        history.applyRound(agreement, decidedAt, settings, out);
         out.add(new StateEffect.Relabel(custody.set()));
         durability.onInForce(version(), agreement.durableReplicas(), custody.set());
         if (!durability.isDurable() && settings.policy().storesLife()) {

@@ -129,7 +129,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Begin to encode the state as it is now, and pass the first chunk to {@link Replica#onChunkEncoded}. */
-    record TakeSnapshot(Round round, boolean hasGuests) implements StateEffect {
+    record TakeSnapshot(Round round, boolean hasGuests, boolean isSecondEdition) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.takeSnapshot(this);

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 final class CatchUpTest {
 
-    private final HandMadeGroup group =
-            new HandMadeGroup(new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false, false, false));
+    private final HandMadeGroup group = new HandMadeGroup(
+            new ReplicaSettings(0, 64, 1000, 1000, NewLife.WHEN_TOLD, false, false, false, false, false));
 
     @BeforeEach
     void begin() {

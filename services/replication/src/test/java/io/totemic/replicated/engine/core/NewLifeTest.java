@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** A new life gives no number to an entry that a lost replica may have given to another one. */
 final class NewLifeTest {
-    private final HandMadeGroup group =
-            new HandMadeGroup(new ReplicaSettings(0, 100, 1000, 1000, NewLife.WHEN_TOLD, false, false, false, false));
+    private final HandMadeGroup group = new HandMadeGroup(
+            new ReplicaSettings(0, 100, 1000, 1000, NewLife.WHEN_TOLD, false, false, false, false, false));
 
     /** Node 3 applies one confirmed command and one as its ring ends. The other nodes go on, and then lose all. */
     private Version recoverFromNodeThree() {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 final class ReplicaTest {
 
     private static final ReplicaSettings SETTINGS =
-            new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_TOLD, false, false, false, false);
+            new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_TOLD, false, false, false, false, false);
 
     private final HandMadeGroup group = new HandMadeGroup(SETTINGS);
 
@@ -45,8 +45,8 @@ final class ReplicaTest {
     /** All of them were started when they were the only node. */
     @Test
     void shouldWaitForNodesThatWereAddedSinceTheStart() {
-        final HandMadeGroup grown =
-                new HandMadeGroup(new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_TOLD, true, false, false, false));
+        final HandMadeGroup grown = new HandMadeGroup(
+                new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_TOLD, true, false, false, false, false));
         grown.ring(1, 2);
         grown.deliverAll(1, 2);
         assertThat(grown.on(1).core.standing()).isEqualTo(Standing.FORGOTTEN);
@@ -240,7 +240,7 @@ final class ReplicaTest {
     @Test
     void shouldGiveGreaterPlacesToALaterLifeOfTheSameRing() {
         final HandMadeGroup locks = new HandMadeGroup(
-                new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_QUORATE, false, false, false, false));
+                new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_QUORATE, false, false, false, false, false));
         locks.ring(1, 2, 3);
         locks.deliverAll(1, 2, 3);
         locks.on(1).execute("a");
@@ -261,7 +261,7 @@ final class ReplicaTest {
     @Test
     void shouldForgetWhatMayBeOutdatedWhenItIsWorthNothingWithoutTheOthers() {
         final HandMadeGroup locks = new HandMadeGroup(
-                new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_QUORATE, false, false, false, false));
+                new ReplicaSettings(0, 4, 1000, 100, NewLife.WHEN_QUORATE, false, false, false, false, false));
         locks.ring(1, 2, 3);
         locks.deliverAll(1, 2, 3);
         locks.ring(1, 2);

@@ -57,7 +57,7 @@ final class RoundsPlayer {
 
     private final Replica core = new Replica(
             member(SELF),
-            new ReplicaSettings(0, 1000, 1000, HELD_BYTES_MAX, NewLife.WHEN_TOLD, false, false, false, false),
+            new ReplicaSettings(0, 1000, 1000, HELD_BYTES_MAX, NewLife.WHEN_TOLD, false, false, false, false, false),
             new Replica.Past(0, 0, ClusterId.NONE, null, new LogTail(1000)));
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final List<String> seen = new ArrayList<>();

@@ -1,0 +1,131 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.queue.engine;
+
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
+import io.totemic.queue.core.Notices;
+import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.StoredJob;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+
+/** Logs what happens in a queue without a caller or a handler hearing of it. Part of the actor. */
+final class QueueLog {
+
+    /** A queue is looked at so often. */
+    static final Duration PERIOD = Duration.ofSeconds(30);
+
+    private static final Logger QUEUE = NodeLoggers.get("totemic.QUEUE");
+    private static final int LINES_IN_PERIOD = 16;
+    private static final int LOGGED_AT_LOOK = 2;
+
+    private final String queue;
+    private long seen = -1;
+    private int lines;
+    private long leftOut;
+    private int unattendedLooks;
+    private Set<String> late = Set.of();
+
+    QueueLog(final String queue) {
+        this.queue = Shown.text(queue);
+    }
+
+    /** What the first state has is from the replay of the log, and was logged before the restart. */
+    void onState(final QueueState state) {
+        final Notices notices = state.notices();
+        final long fresh = seen < 0 ? 0 : Math.max(0, notices.count() - seen);
+        seen = notices.count();
+        final int shown = (int) Math.min(fresh, Math.min(notices.latest().size(), LINES_IN_PERIOD - lines));
+        lines += shown;
+        leftOut += fresh - shown;
+        notices.latest()
+                .subList(notices.latest().size() - shown, notices.latest().size())
+                .forEach(this::log);
+    }
+
+    private void log(final Notices.Notice notice) {
+        final String job = Shown.text(notice.job());
+        final String detail = Shown.text(notice.detail());
+        switch (notice.kind()) {
+            case DIED ->
+                QUEUE.warn(
+                        "Queue {}: job {} is dead after {}. List such jobs with totemic data jobs {} --dead",
+                        queue,
+                        job,
+                        detail,
+                        Shown.word(queue));
+            case RAN_OUT ->
+                QUEUE.warn(
+                        "Queue {}: the claim of job {} has run out in {}, and its handler may still run. If it needs"
+                                + " more time, consume with Redelivery.RENEWING",
+                        queue,
+                        job,
+                        detail);
+            case LOST -> QUEUE.warn("Queue {}: job {} has lost an attempt, because {}", queue, job, detail);
+            case RESCHEDULED -> QUEUE.info("Queue {}: the schedule of job {} changes {}", queue, job, detail);
+            case UNDECLARED ->
+                QUEUE.info(
+                        "Queue {}: job {} ({}) is removed, because no instance declares it any more",
+                        queue,
+                        job,
+                        detail);
+            case NO_ROOM ->
+                QUEUE.warn(
+                        "Queue {}: job {} cannot get the schedule \"{}\", because the queue is full. Make room, and"
+                                + " restart an instance",
+                        queue,
+                        job,
+                        detail);
+        }
+    }
+
+    /** Called once in each period. {@code serving} is empty while the replica does not serve. */
+    void look(final Optional<Surveys> serving) {
+        if (leftOut > 0) {
+            QUEUE.warn("Queue {}: {} further jobs have died, lost a claim or changed their schedule", queue, leftOut);
+        }
+        leftOut = 0;
+        lines = 0;
+        serving.ifPresent(survey -> {
+            lookAtConsumers(survey.unattended());
+            lookAtSchedules(survey);
+        });
+    }
+
+    private void lookAtConsumers(final int unattended) {
+        if (unattended == 0 && unattendedLooks >= LOGGED_AT_LOOK) {
+            QUEUE.info("Queue {}: no jobs wait for a consumer any more", queue);
+        }
+        unattendedLooks = unattended == 0 ? 0 : unattendedLooks + 1;
+        if (unattendedLooks == LOGGED_AT_LOOK) {
+            QUEUE.warn("Queue {}: {} jobs are ready, but it has no consumer. Start one", queue, unattended);
+        }
+    }
+
+    private void lookAtSchedules(final Surveys survey) {
+        final List<StoredJob> now = survey.late().limit(LINES_IN_PERIOD).toList();
+        for (final StoredJob job : now) {
+            if (!late.contains(job.id())) {
+                QUEUE.warn(
+                        "Queue {}: repeated job {} is late. {}",
+                        queue,
+                        Shown.text(job.id()),
+                        survey.nextRunOf(job)
+                                .map(ms -> "It was due at " + Instant.ofEpochMilli(ms)
+                                        + ": look for a consumer with a free slot, and at the clocks of the nodes")
+                                .orElse("This node cannot follow \""
+                                        + Shown.text(job.repetition().schedule())
+                                        + "\": repeat the job with another schedule"));
+            }
+        }
+        late = now.stream().map(StoredJob::id).collect(Collectors.toSet());
+    }
+}

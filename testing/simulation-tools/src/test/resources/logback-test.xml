@@ -1,0 +1,4 @@
+<!-- Tests that read the log add an appender of their own. -->
+<configuration>
+  <root level="OFF"/>
+</configuration>
