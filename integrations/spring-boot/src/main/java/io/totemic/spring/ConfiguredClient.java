@@ -6,6 +6,8 @@ package io.totemic.spring;
 
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.StateName;
+import io.totemic.queue.QueueStore;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,5 +45,13 @@ final class ConfiguredClient {
         } catch (final IllegalArgumentException e) {
             throw new IllegalStateException("totemic." + property + ": " + e.getMessage(), e);
         }
+    }
+
+    /** A client that the application has started during an outage cannot know, and does not wait. */
+    static boolean hasQueue(final TotemicClient client, final String name) {
+        return client.server().isPresent()
+                && client.exists(new StateName(QueueStore.KIND, name))
+                        .toCompletableFuture()
+                        .join();
     }
 }

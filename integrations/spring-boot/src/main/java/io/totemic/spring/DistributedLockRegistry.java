@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
@@ -24,6 +24,7 @@ import org.springframework.util.ClassUtils;
  * The starter also runs with version 6, which lacks that interface, so the locks are proxies.
  */
 final class DistributedLockRegistry implements LockRegistry {
+    private static final String BEAN = "totemicDistributedLockRegistry";
     private static final String LOCK_TYPE = "org.springframework.integration.support.locks.DistributedLock";
 
     private final LockRegistry plain;
@@ -35,20 +36,26 @@ final class DistributedLockRegistry implements LockRegistry {
         this.lockType = lockType;
     }
 
+    static LockRegistry of(final LockRegistry plain) {
+        return new DistributedLockRegistry(
+                plain, ClassUtils.resolveClassName(LOCK_TYPE, LockRegistry.class.getClassLoader()));
+    }
+
     /** Adds a bean beside the plain registry of this name. Spring chooses it only where its exact type is wanted. */
     static void addTo(final BeanDefinitionRegistry beans, final String plain) {
         final ClassLoader loader = LockRegistry.class.getClassLoader();
-        if (beans instanceof BeanFactory factory
-                && beans.containsBeanDefinition(plain)
+        if (beans.containsBeanDefinition(plain)
+                && !beans.containsBeanDefinition(BEAN)
                 && ClassUtils.isPresent(LOCK_TYPE, loader)) {
             final Class<?> lockType = ClassUtils.resolveClassName(LOCK_TYPE, loader);
-            final RootBeanDefinition bean = new RootBeanDefinition(
-                    LockRegistry.class,
-                    () -> new DistributedLockRegistry(factory.getBean(plain, LockRegistry.class), lockType));
+            // AOT processing cannot generate code for a lambda.
+            final RootBeanDefinition bean = new RootBeanDefinition(DistributedLockRegistry.class);
+            bean.setUniqueFactoryMethodName("of");
+            bean.getConstructorArgumentValues().addIndexedArgumentValue(0, new RuntimeBeanReference(plain));
             bean.setTargetType(ResolvableType.forClassWithGenerics(LockRegistry.class, lockType));
             bean.setFallback(true);
             bean.setDependsOn(plain);
-            beans.registerBeanDefinition("totemicDistributedLockRegistry", bean);
+            beans.registerBeanDefinition(BEAN, bean);
         }
     }
 

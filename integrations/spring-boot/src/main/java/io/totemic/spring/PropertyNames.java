@@ -10,6 +10,7 @@ import io.totemic.node.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -24,34 +25,48 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /** The names of the properties below {@code totemic}, and what to say about others. */
 final class PropertyNames {
+    private static final List<String> OF_CONSUMER = List.of(
+            "enabled",
+            "slots",
+            "max-attempts",
+            "first-backoff",
+            "max-backoff",
+            "time-limit",
+            "pause-after-loss",
+            "keep-dead");
+
     /** The properties of {@link TotemicProperties} that are no maps. */
-    static final List<String> PLAIN = Stream.of(
-                    "enabled",
-                    "alone",
-                    "name",
-                    "peers",
-                    "self",
-                    "node-id",
-                    "dns.name",
-                    "dns.initial-nodes",
-                    "key-file",
-                    "key",
-                    "unencrypted",
-                    "udp-port",
-                    "state-directory",
-                    "http.address",
-                    "http.token-file",
-                    "http.client-token-file",
-                    "https.address",
-                    "https.certificate",
-                    "https.key",
-                    "servers",
-                    "token-file",
-                    "token",
-                    "ca-file",
-                    "timeout",
-                    "client-name",
-                    "session-timeout")
+    static final List<String> PLAIN = Stream.concat(
+                    Stream.of("jobs.", "repeated-jobs.")
+                            .flatMap(section -> OF_CONSUMER.stream().map(section::concat)),
+                    Stream.of(
+                            "enabled",
+                            "alone",
+                            "name",
+                            "peers",
+                            "self",
+                            "node-id",
+                            "dns.name",
+                            "dns.initial-nodes",
+                            "key-file",
+                            "key",
+                            "unencrypted",
+                            "udp-port",
+                            "state-directory",
+                            "http.address",
+                            "http.token-file",
+                            "http.client-token-file",
+                            "https.address",
+                            "https.certificate",
+                            "https.key",
+                            "servers",
+                            "token-file",
+                            "token",
+                            "ca-file",
+                            "timeout",
+                            "client-name",
+                            "session-timeout",
+                            "repeated-jobs-queue"))
             .map(name -> "totemic." + name)
             .toList();
 
@@ -63,10 +78,13 @@ final class PropertyNames {
     private static final Pattern OF_CLIENT =
             Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout|clientname|sessiontimeout)");
 
+    private static final Pattern OF_QUEUE = Pattern.compile("(totemic\\.queues[.\\[].+)\\.[^.]+");
+    private static final Pattern OF_JOBS = Pattern.compile("totemic(jobs|queues|repeatedjobs).*");
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
 
     /** The maps with their keys, and a section that a file leaves empty. */
-    private static final Pattern SECTION = Pattern.compile("totemic\\.((cluster|settings)([.\\[].*)?|dns|https?)");
+    private static final Pattern SECTION =
+            Pattern.compile("totemic\\.((cluster|settings)([.\\[].*)?|dns|https?|jobs|queues|repeated-jobs)");
 
     /** Kubernetes gives each pod such variables for each service, also for one whose name begins with totemic. */
     private static final Pattern SERVICE_LINK =
@@ -80,6 +98,8 @@ final class PropertyNames {
     static boolean isProperty(final String name) {
         final String letters = Spelling.lettersOf(name.replaceFirst("(\\[\\d+]|\\.\\d+)$", ""));
         return SECTION.matcher(name).matches()
+                || (OF_QUEUE.matcher(name).matches()
+                        && OF_CONSUMER.stream().map(Spelling::lettersOf).anyMatch(letters::endsWith))
                 || PLAIN.stream().map(Spelling::lettersOf).anyMatch(letters::equals);
     }
 
@@ -97,6 +117,10 @@ final class PropertyNames {
     /** Says that a property is unknown, and which one was probably meant. */
     String unknown(final String name) {
         final List<String> known = new ArrayList<>(PLAIN);
+        final Matcher queue = OF_QUEUE.matcher(name);
+        if (queue.matches()) {
+            OF_CONSUMER.forEach(property -> known.add(queue.group(1) + "." + property));
+        }
         final List<String> ofNode = settings == null ? List.of() : settings.own();
         ofNode.stream()
                 .map(own -> own.startsWith(SettingNames.CLUSTER) ? own : own.replaceFirst("^totemic\\.", SETTINGS))
@@ -143,6 +167,9 @@ final class PropertyNames {
 
     static Optional<String> whyIgnored(final String name, final Environment environment, final boolean isOwn) {
         final String letters = name.replaceAll("\\W", "");
+        if (OF_JOBS.matcher(letters).matches()) {
+            return Optional.empty();
+        }
         final boolean isOfClient = OF_CLIENT.matcher(letters).matches();
         final boolean choosesMode = letters.startsWith("totemicservers") || letters.equals("totemicalone");
         if (ClientMode.isOn(environment)) {

@@ -5,16 +5,20 @@
 package io.totemic.spring;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.observation.ObservationRegistry;
 import io.totemic.Totemic;
 import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.NodeMeters;
+import java.util.Optional;
+import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,6 +32,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -54,7 +59,40 @@ public class TotemicAutoConfiguration {
     @Bean
     @Conditional(ClientMode.class)
     Backend totemicClientBackend(final TotemicClient client) {
-        return new Backend(client, () -> NodeHealth.of(client), () -> new ClientClaims(client));
+        return new Backend(
+                client,
+                () -> NodeHealth.of(client),
+                () -> new ClientClaims(client),
+                client.activities(),
+                queue -> ConfiguredClient.hasQueue(client, queue));
+    }
+
+    @Bean
+    ListenerLifecycle totemicListeners(
+            final ConfigurableApplicationContext context,
+            final Backend backend,
+            final TotemicProperties properties,
+            final ObjectProvider<ObservationRegistry> registry) {
+        final ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        final Environment environment = context.getEnvironment();
+        return new ListenerLifecycle(
+                () -> {
+                    final ObservedJobs observed =
+                            new ObservedJobs(registry.getIfUnique(() -> ObservationRegistry.NOOP));
+                    backend.activities().onStarted(observed);
+                    final var listeners =
+                            new DeclaredListeners(beans, environment, backend.coordinator(), properties, observed);
+                    final var schedules = new DeclaredSchedules(beans, environment, backend, properties);
+                    return Stream.concat(listeners.open().stream(), schedules.open().stream())
+                            .toList();
+                },
+                backend.activities(),
+                context::isClosed);
+    }
+
+    @Bean
+    LastCalls totemicLastCalls(final ConfigurableApplicationContext context, final Backend backend) {
+        return new LastCalls(backend.activities(), context::isClosed);
     }
 
     /** Runs before the properties are bound, because Spring's own refusal does not say which name was meant. */
@@ -72,8 +110,12 @@ public class TotemicAutoConfiguration {
 
     /** Whether the bean is the starter's, and not one of the application that has the same name. */
     private static boolean isStarters(final ConfigurableListableBeanFactory beans, final String name) {
+        // After AOT processing, only the factory method tells where a definition comes from.
         return beans.containsBeanDefinition(name)
-                && String.valueOf(beans.getBeanDefinition(name).getFactoryBeanName())
+                && beans.getMergedBeanDefinition(name) instanceof RootBeanDefinition bean
+                && Optional.ofNullable(bean.getResolvedFactoryMethod())
+                        .map(method -> method.getDeclaringClass().getName())
+                        .orElse(String.valueOf(bean.getFactoryBeanName()))
                         .startsWith(TotemicAutoConfiguration.class.getName());
     }
 
@@ -98,7 +140,12 @@ public class TotemicAutoConfiguration {
 
         @Bean
         Backend totemicNodeBackend(final EmbeddedNode node, final Totemic totemic) {
-            return new Backend(node, () -> ConfiguredNode.healthOf(totemic), () -> new NodeClaims(totemic));
+            return new Backend(
+                    node,
+                    () -> ConfiguredNode.healthOf(totemic),
+                    () -> new NodeClaims(totemic),
+                    totemic.services().activities(),
+                    queue -> ConfiguredNode.hasQueue(totemic, queue));
         }
 
         @Bean

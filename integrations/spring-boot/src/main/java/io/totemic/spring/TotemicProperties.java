@@ -40,6 +40,10 @@ import org.springframework.boot.convert.DurationUnit;
  * @param timeout How long the start of this client and each of its calls to a map keep trying; 30 s by default.
  * @param clientName The name under which operators see this client; by default its host and process id.
  * @param sessionTimeout How long this client keeps what it holds while it reaches no node; 10 s by default.
+ * @param jobs The rules of all annotated consumers.
+ * @param queues The rules of the JobListener of each queue, where they differ.
+ * @param repeatedJobs The rules of all methods with RepeatedJob, where they differ.
+ * @param repeatedJobsQueue The queue of those methods; by default spring.application.name and "-repeated-jobs".
  */
 @ConfigurationProperties(prefix = "totemic", ignoreUnknownFields = false)
 public record TotemicProperties(
@@ -65,12 +69,16 @@ public record TotemicProperties(
         String caFile,
         @DurationUnit(ChronoUnit.SECONDS) Duration timeout,
         String clientName,
-        @DurationUnit(ChronoUnit.SECONDS) Duration sessionTimeout) {
+        @DurationUnit(ChronoUnit.SECONDS) Duration sessionTimeout,
+        Jobs jobs,
+        @DefaultValue Map<String, Jobs> queues,
+        Jobs repeatedJobs,
+        String repeatedJobsQueue) {
 
     @ConstructorBinding
     public TotemicProperties {}
 
-    /** With the default name and session timeout for a client. */
+    /** With the default name and session timeout for a client, and the default rules for jobs. */
     public TotemicProperties(
             final boolean enabled,
             final boolean alone,
@@ -115,6 +123,10 @@ public record TotemicProperties(
                 token,
                 caFile,
                 timeout,
+                null,
+                null,
+                null,
+                Map.of(),
                 null,
                 null);
     }
@@ -193,6 +205,28 @@ public record TotemicProperties(
      * @param key File with the private key of that certificate, as PEM.
      */
     public record Https(String address, String certificate, String key) {}
+
+    /**
+     * The rules of an annotated consumer.
+     *
+     * @param enabled Whether this instance consumes; true by default.
+     * @param slots How many jobs it handles at a time; by default 1, or one for each repeated job.
+     * @param maxAttempts After how many attempts a job is dead; 5 by default.
+     * @param firstBackoff The pause after the first failure of a job, which doubles with each one; 1 s by default.
+     * @param maxBackoff The longest such pause; a minute by default.
+     * @param timeLimit After how long a handler is taken for hung; by default never.
+     * @param pauseAfterLoss How long the jobs of a lost node wait for its return; a minute by default.
+     * @param keepDead After how long a dead job is removed; by default never.
+     */
+    public record Jobs(
+            Boolean enabled,
+            Integer slots,
+            Integer maxAttempts,
+            @DurationUnit(ChronoUnit.SECONDS) Duration firstBackoff,
+            @DurationUnit(ChronoUnit.SECONDS) Duration maxBackoff,
+            @DurationUnit(ChronoUnit.SECONDS) Duration timeLimit,
+            @DurationUnit(ChronoUnit.SECONDS) Duration pauseAfterLoss,
+            @DurationUnit(ChronoUnit.SECONDS) Duration keepDead) {}
 
     /** Without the key and the token. */
     @Override

@@ -67,6 +67,8 @@ final class PropertySourcesTest {
     void shouldTakeEachPlainPropertyFromTheEnvironment(final String dash) {
         final Map<String, Object> variables = new HashMap<>();
         PropertyNames.PLAIN.forEach(name -> variables.put(spelling(dash).apply(name), "1"));
+        final Duration second = Duration.ofSeconds(1);
+        final var jobs = new TotemicProperties.Jobs(true, 1, 1, second, second, second, second, second);
         assertThat(bind(variables, Map.of()))
                 .isEqualTo(new TotemicProperties(
                         true,
@@ -91,7 +93,11 @@ final class PropertySourcesTest {
                         "1",
                         Duration.ofSeconds(1),
                         "1",
-                        Duration.ofSeconds(1)));
+                        Duration.ofSeconds(1),
+                        jobs,
+                        Map.of(),
+                        jobs,
+                        "1"));
     }
 
     @Test

@@ -1,0 +1,69 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.Redelivery;
+import io.totemic.queue.data.RetryPolicy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The properties of one consumer, with those of {@code totemic.jobs} for what they leave out. */
+final class ConsumerRules {
+
+    private final String prefix;
+    private final List<TotemicProperties.Jobs> sources;
+
+    /** {@code own} may be null. */
+    ConsumerRules(final String prefix, final TotemicProperties.Jobs own, final TotemicProperties.Jobs common) {
+        this.prefix = prefix;
+        sources = Stream.of(own, common).filter(Objects::nonNull).toList();
+    }
+
+    private <T> Optional<T> get(final Function<TotemicProperties.Jobs, T> property) {
+        return sources.stream().map(property).filter(Objects::nonNull).findFirst();
+    }
+
+    boolean isEnabled() {
+        return get(TotemicProperties.Jobs::enabled).orElse(true);
+    }
+
+    int slots(final int byDefault) {
+        final int slots = get(TotemicProperties.Jobs::slots).orElse(byDefault);
+        if (slots < 1 || slots > QueueStore.SLOTS_MAX) {
+            throw new IllegalStateException(prefix + ".slots is " + slots + ", must be 1.." + QueueStore.SLOTS_MAX);
+        }
+        return slots;
+    }
+
+    Redelivery redelivery() {
+        final Duration first = get(TotemicProperties.Jobs::firstBackoff)
+                .orElse(Duration.ofSeconds(RetryPolicy.DEFAULT.firstBackoff()));
+        final Duration max = get(TotemicProperties.Jobs::maxBackoff)
+                .orElse(Collections.max(List.of(first, Duration.ofSeconds(RetryPolicy.DEFAULT.maxBackoff()))));
+        try {
+            Redelivery rules = Redelivery.RENEWING.withBackoff(first, max);
+            rules = get(TotemicProperties.Jobs::maxAttempts)
+                    .map(rules::withMaxAttempts)
+                    .orElse(rules);
+            rules = get(TotemicProperties.Jobs::timeLimit)
+                    .map(rules::withRenewal)
+                    .orElse(rules);
+            rules = get(TotemicProperties.Jobs::pauseAfterLoss)
+                    .map(rules::withPauseAfterLoss)
+                    .orElse(rules);
+            return get(TotemicProperties.Jobs::keepDead)
+                    .map(rules::withDeadJobsKeptFor)
+                    .orElse(rules);
+        } catch (final IllegalArgumentException wrong) {
+            throw new IllegalStateException(prefix + ": " + wrong.getMessage(), wrong);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.log.NodeLoggers;
+import io.totemic.replicated.Place;
+import io.totemic.topic.TopicEvent;
+import io.totemic.topic.TopicListener;
+import java.util.Optional;
+import org.springframework.util.ReflectionUtils;
+
+/** Calls a {@link TopicSubscriber}. It remembers its place, so that a context that is started again misses nothing. */
+final class MethodListener implements TopicListener<Object> {
+
+    private final String topic;
+    private final BeanMethod.Invoker method;
+    private final boolean takesEvent;
+    private final boolean takesGaps;
+    private final ObservedJobs observed;
+    private volatile Place position;
+
+    MethodListener(
+            final String topic,
+            final BeanMethod.Invoker method,
+            final boolean takesEvent,
+            final boolean takesGaps,
+            final ObservedJobs observed) {
+        this.topic = topic;
+        this.method = method;
+        this.takesEvent = takesEvent;
+        this.takesGaps = takesGaps;
+        this.observed = observed;
+    }
+
+    /** Empty before the first subscription has begun. */
+    Optional<Place> position() {
+        return Optional.ofNullable(position);
+    }
+
+    @Override
+    public void onStarted(final Place after) {
+        position = after;
+    }
+
+    @Override
+    public void onEvent(final Place place, final String key, final Object value) {
+        position = place;
+        observed.observeEvent(topic, () -> call(takesEvent ? new TopicEvent.Published<>(place, key, value) : value));
+    }
+
+    @Override
+    public void onMissed(final Place after, final Place before) {
+        if (takesGaps) {
+            call(new TopicEvent.Missed<>(after, before));
+        } else {
+            NodeLoggers.get("totemic.REPLICA")
+                    .warn(
+                            "A @TopicSubscriber may have missed events of topic {} between {} and {}",
+                            topic,
+                            after,
+                            before);
+        }
+    }
+
+    private void call(final Object argument) {
+        try {
+            method.call(argument);
+        } catch (final Exception thrown) {
+            ReflectionUtils.rethrowRuntimeException(thrown);
+        }
+    }
+}
