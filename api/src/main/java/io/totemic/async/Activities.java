@@ -5,8 +5,6 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.map.Subscription;
-import io.totemic.queue.JobObserver;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,26 +53,6 @@ public final class Activities {
     private synchronized void forget(final List<Activity> over) {
         over.forEach(all::remove);
         pruneAt = Math.max(PRUNED_FROM, 2 * all.size());
-    }
-
-    /** Adds a subscription whose calls pass this gate, and returns it with a close that can be awaited. */
-    public Subscription add(
-            final Kind kind, final Gate gate, final BooleanSupplier isSourceClosed, final Subscription source) {
-        final Subscription awaitable = new Subscription() {
-            @Override
-            public void close() {
-                closeAsync();
-            }
-
-            @Override
-            public CompletionStage<Void> closeAsync() {
-                final CompletionStage<Void> over = gate.close();
-                source.close();
-                return over;
-            }
-        };
-        add(kind, () -> gate.isOver(isSourceClosed.getAsBoolean()), awaitable::closeAsync);
-        return awaitable;
     }
 
     /** Stops and forgets all activities of this kind, so that a later call waits only for those that are newer. */

@@ -186,7 +186,8 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     private Subscription listen(final Function<Gate, Subscription> start) {
         final Gate gate = new Gate();
-        return activities.add(Activities.Kind.LISTENER, gate, store::isClosed, start.apply(gate));
+        return new GatedSubscription(gate, start.apply(gate))
+                .listedIn(activities, Activities.Kind.LISTENER, store::isClosed);
     }
 
     @Override

@@ -7,6 +7,7 @@ package io.totemic.queue;
 import io.totemic.PayloadCodec;
 import io.totemic.async.Activities;
 import io.totemic.async.Gate;
+import io.totemic.async.JobObserver;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
@@ -102,7 +103,12 @@ final class JobRunner<T> {
         }
         final RunningJob<T> job = new RunningJob<>(delivery, value, source.callbacks);
         final JobObserver observer = source.activities.observer();
-        stageOf(() -> observer.observeRun(source.queue, job, delivery.context(), () -> stageOf(() -> work.start(job))))
+        stageOf(() -> observer.observeRun(
+                        source.queue,
+                        job.id(),
+                        job.attempt(),
+                        delivery.context(),
+                        () -> stageOf(() -> work.start(job))))
                 .whenComplete((result, failure) -> {
                     if (failure == null) {
                         failuresInRow.set(0);

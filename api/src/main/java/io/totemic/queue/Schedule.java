@@ -5,7 +5,7 @@
 package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.queue.data.CronTimes;
+import io.totemic.queue.cron.CronTimes;
 import java.time.Duration;
 import java.time.ZoneId;
 

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Gate;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.GatedSubscription;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -238,7 +239,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         final Gate gate = new Gate();
         final var source = new JobRunner.Source<>(name, store, codec, callbacks, activities);
         final Subscription consumer = store.consume(slots, terms, new JobRunner<>(source, threads, gate, work)::accept);
-        return activities.add(Activities.Kind.CONSUMER, gate, store::isClosed, consumer);
+        return new GatedSubscription(gate, consumer).listedIn(activities, Activities.Kind.CONSUMER, store::isClosed);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Gate;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.GatedSubscription;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
@@ -55,7 +56,8 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         final Gate gate = new Gate();
         final Listening<T> subscriber = new Listening<>(name, gate, Objects.requireNonNull(listener, "listener"));
         final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
-        return activities.add(Activities.Kind.LISTENER, gate, store::isClosed, cursor::cancel);
+        return new GatedSubscription(gate, cursor::cancel)
+                .listedIn(activities, Activities.Kind.LISTENER, store::isClosed);
     }
 
     @Override

@@ -187,6 +187,8 @@ final class DeployedMetricsTest {
                     .isEqualTo(metric instanceof HistogramSnapshot
                             || name.contains("paused")
                             || name.contains("lease")
+                            || name.contains("oldest")
+                            || name.contains("timestamp")
                             || name.contains("latency"));
         }
         return names;

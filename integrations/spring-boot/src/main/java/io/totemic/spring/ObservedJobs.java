@@ -9,8 +9,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.transport.Kind;
 import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.observation.transport.SenderContext;
-import io.totemic.queue.Job;
-import io.totemic.queue.JobObserver;
+import io.totemic.async.JobObserver;
 import io.totemic.queue.data.NewJob;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -54,16 +53,20 @@ final class ObservedJobs implements JobObserver {
 
     @Override
     public CompletionStage<?> observeRun(
-            final String queue, final Job<?> job, final String context, final Supplier<CompletionStage<?>> handler) {
+            final String queue,
+            final String job,
+            final int attempt,
+            final String context,
+            final Supplier<CompletionStage<?>> handler) {
         final ReceiverContext<Map<String, String>> receiver = new ReceiverContext<>(Map::get, Kind.CONSUMER);
         receiver.setCarrier(headersOf(context));
         final Observation observation = Observation.createNotStarted("totemic.job.run", () -> receiver, registry)
                 .contextualName(queue + " run")
                 .lowCardinalityKeyValue(QUEUE, queue)
-                .highCardinalityKeyValue(JOB, job.id())
-                .highCardinalityKeyValue(ATTEMPT, String.valueOf(job.attempt()))
+                .highCardinalityKeyValue(JOB, job)
+                .highCardinalityKeyValue(ATTEMPT, String.valueOf(attempt))
                 .start();
-        final Map<String, String> logged = Map.of(QUEUE, queue, JOB, job.id(), ATTEMPT, String.valueOf(job.attempt()));
+        final Map<String, String> logged = Map.of(QUEUE, queue, JOB, job, ATTEMPT, String.valueOf(attempt));
         logged.forEach(MDC::put);
         try {
             return stopAfter(observation.scoped(handler), observation);

@@ -78,7 +78,62 @@ public record TotemicProperties(
     @ConstructorBinding
     public TotemicProperties {}
 
-    /** With the default name and session timeout for a client, and the default rules for jobs. */
+    /** With the default rules for jobs. */
+    public TotemicProperties(
+            final boolean enabled,
+            final boolean alone,
+            final String name,
+            final List<String> peers,
+            final String self,
+            final Integer nodeId,
+            final Dns dns,
+            final String keyFile,
+            final String key,
+            final boolean unencrypted,
+            final Integer udpPort,
+            final String stateDirectory,
+            final Http http,
+            final Map<String, String> cluster,
+            final Map<String, String> settings,
+            final Https https,
+            final List<String> servers,
+            final String tokenFile,
+            final String token,
+            final String caFile,
+            final Duration timeout,
+            final String clientName,
+            final Duration sessionTimeout) {
+        this(
+                enabled,
+                alone,
+                name,
+                peers,
+                self,
+                nodeId,
+                dns,
+                keyFile,
+                key,
+                unencrypted,
+                udpPort,
+                stateDirectory,
+                http,
+                cluster,
+                settings,
+                https,
+                servers,
+                tokenFile,
+                token,
+                caFile,
+                timeout,
+                clientName,
+                sessionTimeout,
+                null,
+                Map.of(),
+                null,
+                null);
+    }
+
+    /** With the default name and session timeout for a client. */
     public TotemicProperties(
             final boolean enabled,
             final boolean alone,
@@ -123,10 +178,6 @@ public record TotemicProperties(
                 token,
                 caFile,
                 timeout,
-                null,
-                null,
-                null,
-                Map.of(),
                 null,
                 null);
     }

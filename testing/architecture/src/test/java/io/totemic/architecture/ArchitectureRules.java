@@ -43,11 +43,16 @@ final class ArchitectureRules {
             ".map",
             ".map.data",
             ".queue",
+            ".queue.cron",
             ".queue.data",
             ".topic",
             ".topic.data",
             ".replicated",
             ".replicated.core");
+
+    /** Plain values that cores may use. They are in the API, and so cannot move. */
+    private static final Set<String> PLAIN_VALUES =
+            Set.of(".replicated.Place", ".queue.Submission", ".queue.DeadJob$Cause");
 
     private static final List<String> EVERYWHERE = List.of("annotation", "log", "protocol");
 
@@ -218,8 +223,7 @@ final class ArchitectureRules {
                 return name.startsWith(root + ".protocol")
                         || name.startsWith(root + ".config")
                         || name.equals(root + ".annotation")
-                        // A plain value, which is in the API and cannot move.
-                        || base.getFullName().equals(root + ".replicated.Place")
+                        || PLAIN_VALUES.contains(base.getFullName().substring(root.length()))
                         || name.endsWith(".data")
                         || (name + ".").contains(".core.");
             }

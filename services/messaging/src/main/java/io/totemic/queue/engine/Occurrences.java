@@ -5,7 +5,7 @@
 package io.totemic.queue.engine;
 
 import io.totemic.queue.Schedule;
-import io.totemic.queue.data.CronTimes;
+import io.totemic.queue.cron.CronTimes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

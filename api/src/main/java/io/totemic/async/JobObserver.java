@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.queue;
+package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.CompletionStage;
@@ -22,7 +22,11 @@ public interface JobObserver {
 
     /** Starts the handler, which throws nothing, and returns a stage that ends as that of the handler does. */
     default CompletionStage<?> observeRun(
-            final String queue, final Job<?> job, final String context, final Supplier<CompletionStage<?>> handler) {
+            final String queue,
+            final String job,
+            final int attempt,
+            final String context,
+            final Supplier<CompletionStage<?>> handler) {
         return handler.get();
     }
 }

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.queue.data;
+package io.totemic.queue.cron;
 
 import java.time.DayOfWeek;
 import java.time.LocalDate;

@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.queue.data;
+package io.totemic.queue.cron;
 
+import io.totemic.queue.data.NewJob;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
