@@ -257,6 +257,7 @@ final class Attachment {
         final Session left = session;
         leaveInOrder(why);
         left.giveUp(why);
+        left.limitWaitForUsers();
     }
 
     /** Leaves the session, whose node may still answer the calls that it has. */

@@ -59,6 +59,7 @@ final class Session {
     private long leftAtNs;
     private boolean isLeft;
     private boolean isClosing;
+    private boolean hasWaitedEnough;
 
     Session(
             final Loop loop,
@@ -162,8 +163,19 @@ final class Session {
         List.copyOf(exchanges).forEach(exchange -> exchange.giveUp(why));
     }
 
+    /**
+     * Waits for the holders of locks only for half of the timeout, which is about the time to stop that a client has
+     * when it is cut off. A holder may itself be waiting for a call over the same slow network.
+     */
+    void limitWaitForUsers() {
+        loop.after(timeout.dividedBy(2), () -> {
+            hasWaitedEnough = true;
+            closeIfUnused();
+        });
+    }
+
     private void closeIfUnused() {
-        if (isLeft && !isClosing && users == 0 && exchanges.isEmpty()) {
+        if (isLeft && !isClosing && (users == 0 || hasWaitedEnough) && exchanges.isEmpty()) {
             isClosing = true;
             close(line);
         }

@@ -248,6 +248,24 @@ final class LastingSessionTest {
     @SimulatedTest(
             seeds = 2,
             totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldPassOnTheLockOfASlowClientThatNeverReleasesIt(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient slow = cluster.client(1, 2, 3);
+        final HeldLock held = await(request(slow));
+        final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+
+        slow.delay(Duration.ofSeconds(3));
+        cluster.await(held.whenLost(), Duration.ofMinutes(1));
+        slow.heal();
+
+        cluster.runFor(Duration.ofMillis(4_900));
+        assertThat(successor).as("the holder has its time to stop").isNotDone();
+        cluster.await(successor, Duration.ofSeconds(1));
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
     void shouldHaveALeaderMostOfTheTimeBesideASlowClient(final SimulatedCluster given) {
         start(given);
         for (final int delayMs : List.of(500, 1_200, 2_500, 4_000)) {
