@@ -24,7 +24,7 @@ final class Exploration {
     private static final long SEED_MIN = 1_000_000L;
 
     private static final long SEED_LIMIT = 1_000_000_000_000L;
-    private static final int TEXT_MAX = 600;
+    private static final int TEXT_MAX = 4_000;
     private static final double NS_PER_SECOND = 1e9;
 
     /** A seed that is being run. */

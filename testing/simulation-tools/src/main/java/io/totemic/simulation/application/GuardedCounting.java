@@ -64,7 +64,7 @@ final class GuardedCounting implements Workload {
     /** Also asks instances that are paused, because they could have asked just before their pause. */
     @Override
     public void checkStep() {
-        holders.removeIf(holder -> !holder.instance().isAlive());
+        holders.removeIf(Holder::stopIfLeft);
         Optional<Instance> first = Optional.empty();
         for (final Holder holder : holders) {
             final Optional<Place> token = holder.token();

@@ -41,6 +41,8 @@ final class Holder implements Workload.Worker {
     /** A turn whose guard was gone when it was to write. */
     private Optional<Turn> paused = Optional.empty();
 
+    private Optional<CompletionStage<Place>> unfencedWrite = Optional.empty();
+
     private boolean isReading;
     private boolean isWriting;
     private boolean isLate;
@@ -64,6 +66,17 @@ final class Holder implements Workload.Worker {
     /** Whether a write without a fence is under way, and the node has paused meanwhile. */
     boolean isLate() {
         return isLate;
+    }
+
+    /**
+     * Whether the instance is gone. A node that leaves passes its offices and roles on in an orderly way, which ends no
+     * write. The manual asks a holder to wait for its write or to cancel it, and a simulated listener cannot wait.
+     */
+    boolean stopIfLeft() {
+        if (!instance.isAlive() && instance instanceof NodeInstance) {
+            unfencedWrite.ifPresent(write -> write.toCompletableFuture().cancel(false));
+        }
+        return !instance.isAlive();
     }
 
     @Override
@@ -124,10 +137,12 @@ final class Holder implements Workload.Worker {
         final String key = guarded.key;
         final String text = Counter.textOf(ended.value + 1);
         final Place before = guarded.revisions.greatest();
+        final CompletionStage<Place> put = guarded.isFenced
+                ? fenced(ended.token, map.fencedBy(key, ended.token).put(key, text))
+                : map.put(key, text);
+        unfencedWrite = Optional.of(put).filter(call -> !guarded.isFenced);
         instance.await(
-                guarded.isFenced
-                        ? fenced(ended.token, map.fencedBy(key, ended.token).put(key, text))
-                        : map.put(key, text),
+                put,
                 revision -> {
                     guarded.revisions.onConfirmed(revision, Records.nameOf(key, text), before);
                     guarded.counter.onConfirmed(instance, ended.value + 1);

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -74,6 +75,9 @@ abstract class Instance {
 
     private Reason reasonOf(final Throwable failure) {
         final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        if (cause instanceof CancellationException && !isAlive()) {
+            return Reason.UNKNOWN;
+        }
         findings.check(cause instanceof NotDoneException, () -> "Answers: a call of " + name + " ends with " + cause);
         final Reason reason = ((NotDoneException) cause).reason();
         findings.count("calls " + reason);
