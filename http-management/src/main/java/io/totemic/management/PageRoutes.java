@@ -4,8 +4,12 @@
  */
 package io.totemic.management;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.Uri;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -35,10 +39,21 @@ final class PageRoutes extends AllDirectives {
                 () -> get(() -> concat(
                         // Below a prefix, the relative links of the page need the slash.
                         pathEnd(() -> extractUri(uri -> redirect(Uri.create(uri.path() + "/"), StatusCodes.FOUND))),
-                        pathSingleSlash(() -> getFromResource(FOLDER + "/index.html")),
-                        path("openapi.json", () -> getFromResource("io/totemic/management/openapi.json")),
+                        pathSingleSlash(() -> resource(FOLDER + "/index.html")),
+                        path("openapi.json", () -> resource("io/totemic/management/openapi.json")),
                         path(
                                 PathMatchers.segment("page").slash(PathMatchers.segment(FILE)),
-                                file -> getFromResource(FOLDER + "/" + file)))));
+                                file -> resource(FOLDER + "/" + file)))));
+    }
+
+    /** Pekko's own directive looks for the entry in the outer jar, and fails inside a jar of Spring Boot. */
+    private Route resource(final String name) {
+        try (InputStream in = PageRoutes.class.getResourceAsStream("/" + name)) {
+            return in == null
+                    ? reject()
+                    : complete(HttpEntities.create(defaultContentTypeResolver().resolve(name), in.readAllBytes()));
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 }
