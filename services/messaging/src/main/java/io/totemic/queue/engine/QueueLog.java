@@ -65,7 +65,7 @@ final class QueueLog {
             case RAN_OUT ->
                 QUEUE.warn(
                         "Queue {}: the claim of job {} has run out in {}, and its handler may still run. If it needs"
-                                + " more time, consume with Redelivery.RENEWING",
+                                + " more time, consume with Redelivery.RENEWING, or raise its time-limit",
                         queue,
                         job,
                         detail);
