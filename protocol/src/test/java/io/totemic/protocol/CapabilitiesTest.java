@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class CapabilitiesTest {
 
-    private static final Capabilities LATER = Capabilities.OWN.plus(40).plus(63);
+    private static final Capabilities LATER = Capabilities.OWN.plus(60).plus(63);
 
     @Test
     void shouldKeepOfTwoSetsWhatIsInBoth() {
@@ -20,7 +20,7 @@ class CapabilitiesTest {
         assertThat(LATER.and(Capabilities.NONE)).isEqualTo(Capabilities.NONE);
         assertThat(Capabilities.ALL.and(LATER)).isEqualTo(LATER);
         assertThat(LATER.minus(Capabilities.OWN))
-                .isEqualTo(Capabilities.NONE.plus(40).plus(63));
+                .isEqualTo(Capabilities.NONE.plus(60).plus(63));
     }
 
     @Test

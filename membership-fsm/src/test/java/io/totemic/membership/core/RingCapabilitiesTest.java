@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RingCapabilitiesTest {
 
     private static final long LIMIT_NS = 60_000_000_000L;
-    private static final Capabilities LATER = Capabilities.OWN.plus(7).plus(40);
+    private static final Capabilities LATER = Capabilities.OWN.plus(7).plus(60);
     private static final NodeSet ALL = nodes(1, 2, 3);
 
     @Test
@@ -47,7 +47,7 @@ class RingCapabilitiesTest {
      */
     @Test
     void shouldUseWhatAllMembersUnderstand() {
-        for (final Capabilities least : List.of(Capabilities.NONE, Capabilities.OWN, Capabilities.OWN.plus(40))) {
+        for (final Capabilities least : List.of(Capabilities.NONE, Capabilities.OWN, Capabilities.OWN.plus(60))) {
             for (final NodeId backward : ALL) {
                 for (int seed = 0; seed < 20; seed++) {
                     final FsmExchange exchange =
@@ -95,7 +95,7 @@ class RingCapabilitiesTest {
 
         assertThat(exchange.settles(LIMIT_NS, ALL)).isTrue();
         assertThat(exchange.fsm(node(1)).sharedCapabilities().lackedBy())
-                .isEqualTo(Map.of(node(2), LATER, node(3), Capabilities.NONE.plus(40)));
+                .isEqualTo(Map.of(node(2), LATER, node(3), Capabilities.NONE.plus(60)));
         assertThat(exchange.fsm(node(2)).sharedCapabilities().lackedBy()).isEmpty();
     }
 

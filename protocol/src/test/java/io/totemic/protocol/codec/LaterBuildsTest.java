@@ -44,7 +44,7 @@ class LaterBuildsTest {
     private static final NodeId NODE_2 = NodeId.of(2);
     private static final NodeSet BOTH = NodeSet.of(NODE_1, NODE_2);
     private static final RingId RING = new RingId(NODE_1, 5);
-    private static final Capabilities LATER = Capabilities.OWN.plus(40);
+    private static final Capabilities LATER = Capabilities.OWN.plus(60);
 
     /** Those that need no appendix. */
     private static final Capabilities IN_HEADER = Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL));
