@@ -14,6 +14,10 @@ package io.totemic.queue.data;
 public record JobEnd(Ending ending, String error, Integer retryAfterS, boolean isUnreadable, boolean isWhole) {
 
     public static final JobEnd RETURNED = of(Ending.RETURNED, "");
+
+    /** What a node reports for a client that it has lost. The text is part of the stored format. */
+    public static final JobEnd ABANDONED = of(Ending.FAILED, "its client has stopped answering");
+
     public static final JobEnd WHOLE = new JobEnd(Ending.DONE, "", null, false, true);
 
     public JobEnd {

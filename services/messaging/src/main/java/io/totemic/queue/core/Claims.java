@@ -86,7 +86,10 @@ final class Claims {
     private static void onFailed(
             final Step step, final StoredJob job, final StoredConsumer consumer, final JobEnd how) {
         final long backoff = consumer.policy().backoffAfter(job.attempts());
-        if (how.isUnreadable()) {
+        if (step.isSecondEdition() && how.equals(JobEnd.ABANDONED)) {
+            step.notice(Notices.Kind.LOST, job.id(), how.error());
+            onLost(step, job, consumer, how.error());
+        } else if (how.isUnreadable()) {
             final StoredJob unread =
                     job.with(job.trail().failedAt(consumer.conduct().since()).with(Trail.Need.READER));
             if (Dispatch.hasUntriedConsumer(step, unread)) {

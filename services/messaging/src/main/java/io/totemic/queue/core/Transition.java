@@ -7,6 +7,7 @@ package io.totemic.queue.core;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.JobEnd;
 import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,8 +110,7 @@ public final class Transition {
                 .byId()
                 .subMap(new ConsumerId(guest, 0), new ConsumerId(guest, Long.MAX_VALUE))
                 .values()
-                .forEach(consumer ->
-                        remove(consumer, isPlanned || consumer.isLeaving(), "its client has stopped answering"));
+                .forEach(consumer -> remove(consumer, isPlanned || consumer.isLeaving(), JobEnd.ABANDONED.error()));
     }
 
     /** Hands out the jobs that are due, and returns the new state. */

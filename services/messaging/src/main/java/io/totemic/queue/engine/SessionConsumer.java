@@ -238,10 +238,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
     synchronized void stop(final boolean isPlanned) {
         isStopped = true;
         consumption.close();
-        open.forEach((number, job) -> job.end(
-                isPlanned || number > sentUpTo
-                        ? JobEnd.RETURNED
-                        : JobEnd.of(Ending.FAILED, "its client has stopped answering")));
+        open.forEach((number, job) -> job.end(isPlanned || number > sentUpTo ? JobEnd.RETURNED : JobEnd.ABANDONED));
         open.clear();
         news.clear();
     }

@@ -23,6 +23,7 @@ import io.totemic.queue.Schedule;
 import io.totemic.queue.Submission;
 import io.totemic.queue.WorkQueue;
 import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.NodeServices;
@@ -102,6 +103,35 @@ final class RealHandlersTest {
 
         assertThat(shop.await(shop.on(1).counts())).isEqualTo(new JobCounts(0, 0, 0, 300));
         assertThat(shop.log()).contains("is dead after attempt 5", "further jobs have died");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldSpareTheJobsThatRunBesideOneThatEndsItsProcess(final SimulatedCluster cluster) {
+        open(cluster);
+        List.of("fatal", "first", "second", "third")
+                .forEach(id -> shop.await(shop.on(1).put(id, "")));
+
+        while (shop.dead().isEmpty()) {
+            final SimulatedClient instance = cluster.client();
+            final CompletableFuture<Void> end = new CompletableFuture<>();
+            instance.totemic().queue("jobs", String.class).consumeAsync(4, Redelivery.RENEWING, job -> {
+                if (job.id().equals("fatal")) {
+                    final var unused = shop.work(SECOND).thenRun(() -> end.complete(null));
+                    return new CompletableFuture<>();
+                }
+                return shop.work(SECOND.multipliedBy(5));
+            });
+            for (int second = 0; !end.isDone(); second++) {
+                assertThat(second).as("the seconds until the fatal job runs").isLessThan(60);
+                shop.run(SECOND);
+            }
+            instance.kill();
+            shop.run(Duration.ofSeconds(30));
+        }
+
+        assertThat(shop.dead()).extracting(DeadJob::id).containsExactly("fatal");
+        assertThat(shop.dead().get(0).cause()).isEqualTo(DeadJob.Cause.LOST);
+        assertThat(shop.await(shop.on(1).counts())).isEqualTo(new JobCounts(0, 0, 0, 1));
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
