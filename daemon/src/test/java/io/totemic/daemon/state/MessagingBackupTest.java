@@ -13,6 +13,7 @@ import io.totemic.management.ManagementSettings;
 import io.totemic.queue.Due;
 import io.totemic.queue.Job;
 import io.totemic.queue.JobCounts;
+import io.totemic.queue.Redelivery;
 import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
@@ -69,7 +70,8 @@ final class MessagingBackupTest {
             final WorkQueue<String> queue = node.queue("mails", String.class);
             queue.put("later", Due.after(Duration.ofDays(1)));
             queue.put("now");
-            queue.consumeAsync(1, job -> {
+            // Otherwise the restored job would wait a minute for the node that had it.
+            queue.consumeAsync(1, Redelivery.DEFAULT.withPauseAfterLoss(Duration.ZERO), job -> {
                 delivered.add(job);
                 return end;
             });
