@@ -18,6 +18,7 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.queue.Job;
 import io.totemic.queue.QueueSettings;
+import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
@@ -231,7 +232,7 @@ final class SickHolderTest {
                     cluster.openOnEach(node -> ReplicatedQueue.open(node, "mails", QueueSettings.of(String.class)));
             cluster.start().await(queues.on(1).counts(), LIMIT);
             final List<Job<String>> handled = new ArrayList<>();
-            queues.on(3).consume(4, handled::add);
+            queues.on(3).consume(4, Redelivery.DEFAULT.withPauseAfterLoss(Duration.ZERO), handled::add);
             cluster.runFor(SETTLED);
             switch (fault) {
                 case "blocked replicas" -> cluster.blockReplicas(3);

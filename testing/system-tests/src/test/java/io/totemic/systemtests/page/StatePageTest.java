@@ -54,7 +54,9 @@ final class StatePageTest {
             browser.await("#leaders", "node 1", LIMIT_S);
             browser.await("#roles", "euimportnode 1nobodyusimportnobody", LIMIT_S);
             browser.await("#replicas", "importroles2: single 1, vacant 1", LIMIT_S);
-            browser.await("#replicas", "queue, durable1: ready 1, consumers 0", LIMIT_S);
+            browser.await("#replicas", "mailsqueue, durable1", LIMIT_S);
+            browser.await("#queues", "mails01", LIMIT_S);
+            browser.await("#queues", "1 put, 0 done, 0 failed", LIMIT_S);
             browser.await("#members", "planning of roles import", LIMIT_S);
             browser.await("#locks", "<b>order 29", LIMIT_S);
             browser.await("[aria-label=Locks] button:not([hidden])", "Next page", LIMIT_S);
