@@ -150,6 +150,7 @@ final class LastingHeartbeats implements Heartbeats {
     private void onStatus(final Answer.Status status, final long sentNs, final Duration wait) {
         attachment.onQuiet(status);
         if (status.leaving()) {
+            attachment.onClusterFault();
             attachment.setServing(false);
             search("the node is leaving", false);
             return;

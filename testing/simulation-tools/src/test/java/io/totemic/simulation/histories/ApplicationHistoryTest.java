@@ -79,6 +79,12 @@ final class ApplicationHistoryTest {
         assertHolds(4, 652606859035L);
     }
 
+    /** A client that had recovered from a slow network blamed itself for the lease that the stop of its node cost. */
+    @Test
+    void shouldKeepTheSessionOfARecoveredClientThroughADeploy() {
+        assertHolds(4, 76732922736L);
+    }
+
     /** The test kit took the node for one that was still handing over, and never started it again. */
     @Test
     void shouldStartANodeAgainThatFailedWhileItWasLeaving() {
