@@ -10,6 +10,7 @@ import io.totemic.node.SettingNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,6 +78,9 @@ final class PropertyNames {
 
     private static final Pattern OF_CLIENT =
             Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout|clientname|sessiontimeout)");
+
+    /** The variables of the environment that belong to the command {@code totemic}. */
+    private static final Set<String> OF_COMMANDS = Set.of("totemic.java.opts", "totemic.fencing.token");
 
     private static final Pattern OF_QUEUE = Pattern.compile("(totemic\\.queues[.\\[].+)\\.[^.]+");
     private static final Pattern OF_JOBS = Pattern.compile("totemic(jobs|queues|repeatedjobs).*");
@@ -149,6 +153,7 @@ final class PropertyNames {
                         .filter(PREFIX::isAncestorOf)
                         .filter(name -> !(isEnvironment && isServiceLink(name.toString(), valueOf(name, source))))
                         .map(ConfigurationPropertyName::toString)
+                        .filter(name -> !(isEnvironment && OF_COMMANDS.contains(name)))
                         .forEach(name -> {
                             if (!isProperty(name) && !isEnvironment) {
                                 refusals.add(new PropertyNames().unknown(name));
