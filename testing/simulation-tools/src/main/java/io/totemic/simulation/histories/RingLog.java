@@ -20,7 +20,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class RingLog {
 
     /** A ring with quorum, and how many of its members certainly had the state when it was formed. */
-    private record Quorate(long seq, NodeSet members, long knowing) {}
+    private record Quorate(long seq, NodeSet members, long knowing, boolean isRecounted) {}
 
     private final int nodes;
     private int expectedVotes;
@@ -64,10 +64,8 @@ final class RingLog {
             final boolean isRecounted = expectedVotes != changed.verdict().expectedVotes()
                     && members.asList().stream().anyMatch(apart::contains);
             expectedVotes = changed.verdict().expectedVotes();
-            final long knowing = isRecounted
-                    ? 0
-                    : members.asList().stream().filter(isKnowing).count();
-            quorate.putIfAbsent(changed.ringId(), new Quorate(changed.ringId().seq(), members, knowing));
+            final long knowing = members.asList().stream().filter(isKnowing).count();
+            quorate.putIfAbsent(changed.ringId(), new Quorate(changed.ringId().seq(), members, knowing, isRecounted));
             if (apart.remove(node)) {
                 merged.add(changed.ringId());
             }
@@ -78,7 +76,9 @@ final class RingLog {
     boolean hasStayed(final NodeId node, final RingId since) {
         return quorate.values().stream()
                 .filter(ring -> ring.seq >= since.seq())
-                .allMatch(ring -> ring.members.contains(node) && ring.knowing > nodes / 2);
+                .allMatch(ring -> ring.members.contains(node)
+                        && ring.knowing > nodes / 2
+                        && (!ring.isRecounted || ring.seq == since.seq()));
     }
 
     /** Statistics, by what was counted. */
