@@ -12,7 +12,9 @@ import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -23,10 +25,13 @@ final class ClientEntrant implements Entrant {
     /** After a start or a freeze, the servers elect a leader or form a ring within this time. */
     private static final long SETTLE_S = 5;
 
+    private static final String OTHER_BUILD = "the other build";
+
     private final Setup setup;
     private final Supplier<Cluster> newCluster;
     private final List<String> servers;
     private final Timing timing;
+    private Optional<Path> otherBuild = Optional.empty();
     private Cluster cluster;
     private NodeProcess load;
 
@@ -38,9 +43,15 @@ final class ClientEntrant implements Entrant {
         this.timing = timing;
     }
 
+    /** With the clients of the build in that directory. */
+    ClientEntrant ofBuild(final Path home) {
+        otherBuild = Optional.of(home);
+        return this;
+    }
+
     @Override
     public String name() {
-        return setup.label;
+        return otherBuild.isPresent() ? OTHER_BUILD : setup.label;
     }
 
     @Override
@@ -54,7 +65,10 @@ final class ClientEntrant implements Entrant {
         final List<String> command =
                 Commands.java("-Xms1g", "-Xmx1g", "-Xmn256m", ClientLoad.class.getName(), setup.name());
         command.addAll(servers);
-        load = new NodeProcess(servers.size() + 1, command, cluster.directory());
+        load = new NodeProcess(
+                servers.size() + 1,
+                otherBuild.map(home -> Commands.withClassesOf(home, command)).orElse(command),
+                cluster.directory());
         takeTurn((figure, value) -> {});
     }
 

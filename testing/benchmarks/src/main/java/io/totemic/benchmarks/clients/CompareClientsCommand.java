@@ -9,10 +9,12 @@ import io.totemic.benchmarks.turns.RivalTable;
 import io.totemic.benchmarks.turns.Samples;
 import io.totemic.benchmarks.turns.Timing;
 import io.totemic.systemtests.clients.KeeperRing;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
+import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +26,8 @@ import picocli.CommandLine.Option;
 /** Keepers and etcd take turns. Each row compares Totemic with the setup of etcd that is best in it. */
 @Command(name = "compare-clients", description = "Clients of three keepers beside etcd with jetcd: puts and locks.")
 public final class CompareClientsCommand extends Scenario {
+    private static final int PORTS_APART = 20;
+
     @Mixin
     private RingOptions options;
 
@@ -36,6 +40,15 @@ public final class CompareClientsCommand extends Scenario {
             defaultValue = "TOTEMIC,ETCD_LEADER,ETCD_TRANSACTION,ETCD_SPREAD",
             description = "Who takes turns; by default ${DEFAULT-VALUE}.")
     private Set<Setup> setups;
+
+    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build, in place of etcd.")
+    private String commit;
+
+    @Option(
+            names = "--builds",
+            defaultValue = "target/benchmarks",
+            description = "Where that build is made and kept; by default ${DEFAULT-VALUE}.")
+    private Path builds;
 
     @Option(
             names = "--seconds",
@@ -63,6 +76,10 @@ public final class CompareClientsCommand extends Scenario {
     @Override
     protected void run() throws Exception {
         ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
+        if (commit != null) {
+            compareBuilds(Build.homeOf(commit, builds.toAbsolutePath()));
+            return;
+        }
         final List<String> peers = setups.stream()
                 .filter(setup -> setup != Setup.TOTEMIC)
                 .map(setup -> setup.label)
@@ -82,6 +99,27 @@ public final class CompareClientsCommand extends Scenario {
         if (!peers.isEmpty() && setups.contains(Setup.TOTEMIC)) {
             compare(samples, peers);
         }
+    }
+
+    private void compareBuilds(final Path home) throws IOException, InterruptedException {
+        // A frozen ring keeps its ports.
+        final RingOptions beside = RingOptions.of(
+                "--port=" + (options.port() + PORTS_APART),
+                "--http-port=" + (options.httpPort(1) + PORTS_APART),
+                "--keep=" + options.isKept());
+        final Entrant other = new ClientEntrant(
+                        Setup.TOTEMIC,
+                        () -> new KeeperRing(beside).ofBuild(home),
+                        KeeperRing.servers(beside),
+                        new Timing(warmUpS, seconds))
+                .ofBuild(home);
+        final Samples samples =
+                Samples.take(List.of(entrantOf(Setup.TOTEMIC), other), rounds, Writer.nullWriter(), report());
+        final RivalTable table = new RivalTable().of(samples, Setup.TOTEMIC.label, List.of(other.name()));
+        for (final Calls calls : Calls.values()) {
+            table.rate(calls.label, calls.label);
+        }
+        System.out.println("\n" + table);
     }
 
     private Entrant entrantOf(final Setup setup) {

@@ -9,6 +9,7 @@ import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Three daemons that keep, on an encrypted ring. They serve clients over TLS, with the {@link Credentials}. */
@@ -16,6 +17,7 @@ public final class KeeperRing extends Ring {
     private static final int NODES = 3;
 
     private final Hosts hosts;
+    private List<String> daemon = Commands.totemic("node");
 
     public KeeperRing(final RingOptions options) {
         this(options, Hosts.LOOPBACK);
@@ -32,6 +34,12 @@ public final class KeeperRing extends Ring {
         this.hosts = hosts;
     }
 
+    /** With the daemons of the build in that directory. */
+    public KeeperRing ofBuild(final Path home) {
+        daemon = Commands.withClassesOf(home, daemon);
+        return this;
+    }
+
     /** Where a keeper serves clients. */
     String address(final int node) {
         return hosts.equals(Hosts.LOOPBACK) ? address(options(), node) : hosts.address(node) + ":7627";
@@ -43,7 +51,7 @@ public final class KeeperRing extends Ring {
                 node,
                 // In one group with hundreds of client threads, a full collection can take longer than the silence.
                 List.of(Commands.OWN_SCHEDULING_GROUP),
-                Commands.totemic("node"),
+                daemon,
                 List.of(
                         "--https=" + address(node),
                         "--https-certificate=" + Credentials.CERTIFICATE,

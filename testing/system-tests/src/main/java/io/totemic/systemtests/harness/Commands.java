@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Command lines: of JVMs like this one, and of tools of the system. */
 public final class Commands {
@@ -36,6 +37,21 @@ public final class Commands {
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(flagsClassAndArguments));
         return command;
+    }
+
+    /** Makes a command of {@link #java} run with the classes of the build in {@code home}; see {@link Build#homeOf}. */
+    public static List<String> withClassesOf(final Path home, final List<String> command) {
+        final List<String> changed = new ArrayList<>(command);
+        changed.set(
+                command.indexOf("-cp") + 1,
+                Stream.of(
+                                "daemon/target/totemic.jar",
+                                "testing/simulation-commands/target/lib/*",
+                                "testing/benchmarks/target/*",
+                                "testing/benchmarks/target/lib/*")
+                        .map(entry -> home + "/" + entry)
+                        .collect(Collectors.joining(":")));
+        return changed;
     }
 
     /** A command of {@code totemic}, such as {@code node}. */
