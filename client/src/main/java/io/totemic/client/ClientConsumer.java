@@ -140,6 +140,12 @@ final class ClientConsumer {
         /** Null unless news are awaited, or a pause after a failure. */
         private Runnable endTaking;
 
+        /**
+         * Whether the last call for news was answered, and has left a connection for the next. Getting a new one can
+         * take seconds. A call that then waited for news too would miss its deadline, and so close that connection.
+         */
+        private boolean isConnected;
+
         private long takings;
         private long after;
         private int running;
@@ -230,7 +236,7 @@ final class ClientConsumer {
                 final Exchange taking = new Exchange(
                         loop,
                         session.line,
-                        List.of(new Call.TakeJobs(session.id, number, after, null)),
+                        List.of(new Call.TakeJobs(session.id, number, after, isConnected ? null : 0L)),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
                         response -> {
                             if (mine == takings) {
@@ -243,6 +249,7 @@ final class ClientConsumer {
 
         private void stopTaking() {
             takings++;
+            isConnected = false;
             Optional.ofNullable(endTaking).ifPresent(Runnable::run);
             endTaking = null;
         }
@@ -252,6 +259,7 @@ final class ClientConsumer {
             final Answer answer = response instanceof Transport.Answered answered
                     ? answered.answers().get(0)
                     : null;
+            isConnected = answer != null;
             if (answer instanceof Answer.Jobs news) {
                 after = news.last();
                 // An old offer may have overtaken the last one.
