@@ -35,6 +35,7 @@ final class HttpConnection implements AutoCloseable {
     private OutputStream out;
     private long usedAtNs;
     private long reached;
+    private volatile long missed;
 
     HttpConnection(final ServerUrl url) {
         this.url = url;
@@ -51,6 +52,7 @@ final class HttpConnection implements AutoCloseable {
         final Socket socket = url.isSecure() ? TlsSocket.over(tcp, tls, url.host(), url.port()) : tcp;
         in = new BufferedInputStream(socket.getInputStream());
         out = new BufferedOutputStream(socket.getOutputStream());
+        usedAtNs = System.nanoTime();
     }
 
     /** Whether the server still has this connection. A write on a closed one would end as unknown. */
@@ -79,6 +81,15 @@ final class HttpConnection implements AutoCloseable {
 
     void onReached(final long node) {
         reached = node;
+    }
+
+    /** Whether this connection is known to lead to another node than this one; never for 0, which means any node. */
+    boolean misses(final long node) {
+        return node != 0 && missed == node;
+    }
+
+    void onMissed(final long node) {
+        missed = node;
     }
 
     /** Any other than {@code node} refuses the request, unless that is 0. */

@@ -52,6 +52,8 @@ final class HttpTransport extends RealTimeTransport {
     /** A balancer may pass a connection to a host that has failed, although the client's own node is well. */
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(1);
 
+    private static final long HANDSHAKE_MAX_NS = TimeUnit.SECONDS.toNanos(10);
+
     private static final long LOOKS_APART_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** As long as any attempt to open a session may take. */
@@ -83,6 +85,12 @@ final class HttpTransport extends RealTimeTransport {
             return next;
         }
 
+        /** Returns false, and leaves the connection open, if nobody waits for the batch any more. */
+        synchronized boolean tryToUse(final HttpConnection next) {
+            connection = isAborted ? null : next;
+            return !isAborted;
+        }
+
         synchronized Optional<HttpConnection> take() {
             final Optional<HttpConnection> taken = Optional.ofNullable(connection);
             connection = null;
@@ -104,7 +112,10 @@ final class HttpTransport extends RealTimeTransport {
         private final ServerUrl url;
         private final Addresses addresses;
 
-        /** One connection to each address that a line has left, so that asking a node again needs no handshake. */
+        /**
+         * For each address, one connection that a line has left, or that a balancer has passed to another node than the
+         * client's. So the search for a node, which has little time, often needs no handshake.
+         */
         private final Map<InetAddress, HttpConnection> spare = new ConcurrentHashMap<>();
 
         /** Whether two connections to one address may reach different nodes. */
@@ -124,6 +135,13 @@ final class HttpTransport extends RealTimeTransport {
             mayBeBalanced = true;
             if (hadReachedNode) {
                 isBalancedByRequest = true;
+            }
+        }
+
+        private void keepSpare(final InetAddress address, final HttpConnection connection) {
+            Optional.ofNullable(spare.put(address, connection)).ifPresent(HttpConnection::close);
+            if (isClosed) {
+                forgetAllBut(List.of());
             }
         }
 
@@ -186,9 +204,9 @@ final class HttpTransport extends RealTimeTransport {
             isAbandoned = true;
             lines.remove(this);
             unreserve();
-            final HttpConnection last = server.mayBeBalanced || isClosed ? null : idle.poll();
+            final HttpConnection last = server.mayBeBalanced || isClosed || address == null ? null : idle.poll();
             if (last != null) {
-                Optional.ofNullable(server.spare.put(address, last)).ifPresent(HttpConnection::close);
+                server.keepSpare(address, last);
             }
             closeIdle();
         }
@@ -215,7 +233,10 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
-            Optional.ofNullable(server.spare.remove(to)).ifPresent(this::keep);
+            final HttpConnection spare = server.spare.get(to);
+            if (spare != null && !spare.misses(node) && server.spare.remove(to, spare)) {
+                keep(spare);
+            }
             if (sending.isUrgent) {
                 final HttpConnection own = reserved.getAndSet(null);
                 if (own != null && sending.use(own).isUsable()) {
@@ -229,16 +250,33 @@ final class HttpTransport extends RealTimeTransport {
                     }
                 }
             } while (mustWait(sending));
+            return open(to, sending);
+        }
+
+        /**
+         * A handshake goes on when its batch is given up, and serves a later one. Otherwise a busy node would spend its
+         * time on handshakes that are broken off and begun again.
+         */
+        private HttpConnection open(final InetAddress to, final Sending sending) throws IOException {
             final HttpConnection fresh = sending.use(new HttpConnection(server.url));
             final long beganNs = System.nanoTime();
             try {
                 fresh.connect(to, server.mayBeBalanced && node != 0 ? CONNECTED_WITHIN : Duration.ZERO);
                 hasConnected = true;
-                fresh.shakeHands(tls);
+                final var unused = sending.take();
+                shakeHands(fresh);
             } finally {
                 openings.onEnded(beganNs, System.nanoTime());
             }
-            return fresh;
+            if (sending.tryToUse(fresh)) {
+                return fresh;
+            }
+            if (isAbandoned) {
+                server.keepSpare(to, fresh);
+            } else {
+                keep(fresh);
+            }
+            throw new SocketException("the batch was given up");
         }
 
         /** Pauses for a moment, unless this batch may open a connection. */
@@ -248,6 +286,16 @@ final class HttpTransport extends RealTimeTransport {
             }
             LockSupport.parkNanos(LOOKS_APART_NS);
             return true;
+        }
+
+        private void takeBack(final HttpConnection connection, final Sending sending, final boolean isMisdirected) {
+            if (isMisdirected && !server.isBalancedByRequest) {
+                server.keepSpare(address, connection);
+            } else if (sending.isUrgent) {
+                reserve(connection);
+            } else {
+                keep(connection);
+            }
         }
 
         private void reserve(final HttpConnection connection) {
@@ -362,11 +410,14 @@ final class HttpTransport extends RealTimeTransport {
                 final boolean isMisdirected = reply.status() == MISDIRECTED;
                 if (isMisdirected) {
                     line.server.onMisdirected(hadReachedNode);
-                } else {
+                    connection.onMissed(line.node);
+                    line.openings.onMissed(System.nanoTime());
+                } else if (!hadReachedNode) {
                     connection.onReached(line.node);
+                    line.openings.onReached();
                 }
-                if (!reply.isLastOnConnection() && (!isMisdirected || line.server.isBalancedByRequest)) {
-                    sending.take().ifPresent(sending.isUrgent ? line::reserve : line::keep);
+                if (!reply.isLastOnConnection()) {
+                    sending.take().ifPresent(used -> line.takeBack(used, sending, isMisdirected));
                 }
                 if (!isMisdirected) {
                     return reply.status() == HttpURLConnection.HTTP_OK
@@ -386,6 +437,18 @@ final class HttpTransport extends RealTimeTransport {
                     "the connection has failed: " + e + (line.node == 0 ? hintFor(line.server.url) : ""));
         } finally {
             sending.abort();
+        }
+    }
+
+    private void shakeHands(final HttpConnection connection) throws IOException {
+        final Runnable cancelLimit = schedule(HANDSHAKE_MAX_NS, connection::close);
+        try {
+            connection.shakeHands(tls);
+        } catch (final IOException | RuntimeException e) {
+            connection.close();
+            throw e;
+        } finally {
+            cancelLimit.run();
         }
     }
 

@@ -186,7 +186,11 @@ final class LastingHeartbeats implements Heartbeats {
     private void onTrouble(final String why, final boolean isUnanswered) {
         attachment.setServing(false);
         search(why, isUnanswered);
-        cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
+        // A balancer would pass one new connection after another to the nodes that are left, each with a handshake.
+        // The search through the only server asks the client's own node too.
+        if (!isUnanswered || loop.transport.servers().size() > 1) {
+            cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
+        }
     }
 
     private void search(final String why, final boolean isUnanswered) {

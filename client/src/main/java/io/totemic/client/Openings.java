@@ -15,9 +15,16 @@ final class Openings {
 
     private static final long APART_MAX_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
+    /** Until then a handshake is taken for slow, and a second one would only slow it down further. */
+    private static final long HANGS_AFTER_NS = TimeUnit.SECONDS.toNanos(4);
+
     private static final int PAUSE_PER_HANDSHAKE = 4;
 
+    /** With a pause after each miss, bad luck at a balancer could keep calls from their node for twenty seconds. */
+    private static final int PAUSED_MISSES_MAX = 1;
+
     private long nextNs;
+    private int misses;
 
     Openings(final long nowNs) {
         nextNs = nowNs;
@@ -28,12 +35,24 @@ final class Openings {
         if (nowNs - nextNs < 0) {
             return false;
         }
-        nextNs = nowNs + APART_MAX_NS;
+        nextNs = nowNs + HANGS_AFTER_NS;
         return true;
     }
 
     /** A slow handshake is a sign of a busy node, which then gets more time for its other clients. */
     synchronized void onEnded(final long beganNs, final long nowNs) {
         nextNs = nowNs + Math.min(APART_MAX_NS, PAUSE_PER_HANDSHAKE * (nowNs - beganNs));
+    }
+
+    /** A balancer has passed a connection to another node. */
+    synchronized void onMissed(final long nowNs) {
+        if (++misses > PAUSED_MISSES_MAX) {
+            nextNs = nowNs;
+        }
+    }
+
+    /** A new connection has reached the node. */
+    synchronized void onReached() {
+        misses = 0;
     }
 }

@@ -28,8 +28,16 @@ import java.util.stream.Stream;
  */
 final class Scout {
 
-    /** A change of the ring holds up the states of all nodes, and is usually over by then. */
-    private static final Duration HINDERED_FOR = Duration.ofMillis(500);
+    /**
+     * A change of the ring holds up the states of all nodes, and is usually over by then. Otherwise all clients would
+     * open connections to a keeper that has only just started.
+     */
+    private static final Duration HINDERED_FOR = Duration.ofSeconds(2);
+
+    /** The same for a table of locks, whose leases must last until the client has moved. */
+    private static final Duration TABLE_HINDERED_FOR = Duration.ofSeconds(1);
+
+    private static final Duration LOOKS_SLOW_DOWN_BY = Duration.ofMillis(500);
 
     private static final Duration LOOKS_APART_MAX = Duration.ofSeconds(4);
 
@@ -51,7 +59,7 @@ final class Scout {
     private final Set<StateName> hindered = new LinkedHashSet<>();
     private Runnable cancelLook = () -> {};
     private Runnable cancelHome = () -> {};
-    private Duration lookAfter = HINDERED_FOR;
+    private Duration slowedBy = Duration.ZERO;
     private Duration homeAfter = HOME_AFTER;
     private long lookedAtNs;
     private long turn;
@@ -92,9 +100,9 @@ final class Scout {
         if (!isLooking) {
             isLooking = true;
             final boolean isLasting = loop.nowNs() - lookedAtNs < 2 * LOOKS_APART_MAX.toNanos();
-            lookAfter =
-                    isLasting ? Collections.min(List.of(lookAfter.plus(HINDERED_FOR), LOOKS_APART_MAX)) : HINDERED_FOR;
-            cancelLook = loop.after(lookAfter, this::look);
+            slowedBy = isLasting ? slowedBy.plus(LOOKS_SLOW_DOWN_BY) : Duration.ZERO;
+            final Duration first = states.stream().anyMatch(StateName::isTable) ? TABLE_HINDERED_FOR : HINDERED_FOR;
+            cancelLook = loop.after(Collections.min(List.of(first.plus(slowedBy), LOOKS_APART_MAX)), this::look);
         }
     }
 

@@ -8,6 +8,8 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Transport;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,9 @@ final class Search {
 
     private static final int OPEN_MAX = 8;
 
+    /** One address may stand for three nodes. */
+    private static final int ASKED_AT_ONCE_MIN = 3;
+
     /** After so long a node will do on which a state does not serve, and after twice as long one that lacks a state. */
     private static final Duration CHOOSY_FOR = Duration.ofSeconds(1);
 
@@ -47,6 +52,13 @@ final class Search {
     private final Consumer<Found> onFound;
     private final long beganNs;
     private final Map<Probe, Exchange> open = new LinkedHashMap<>();
+
+    /**
+     * Lines through the only server whose nodes have answered, the oldest first. Asking there again needs no handshake,
+     * whereas all clients of a cluster search at once while its ring changes.
+     */
+    private final Deque<Transport.Line> answered = new ArrayDeque<>();
+
     private Runnable cancelTimer = () -> {};
     private int server;
     private int asked;
@@ -80,11 +92,29 @@ final class Search {
         if (open.size() < OPEN_MAX && open.keySet().stream().noneMatch(this::isPromising)) {
             server = (server + 1) % loop.transport.servers().size();
             asked++;
-            final Probe probe = new Probe(server, loop.transport.lineTo(server), loop.nowNs());
+            final Probe probe = new Probe(server, nextLine(), loop.nowNs());
             open.put(
                     probe,
                     new Exchange(loop, probe.line, question, ANSWERED_WITHIN, response -> onResponse(probe, response)));
         }
+    }
+
+    /** The last line of each round is new, because the others may all lead to a node that is cut off from its ring. */
+    private Transport.Line nextLine() {
+        final boolean mayBeOld = asked > ASKED_AT_ONCE_MIN && asked % ASKED_AT_ONCE_MIN != 0 && !hasLasted(URGENT_FOR);
+        return mayBeOld && !answered.isEmpty() ? answered.remove() : loop.transport.lineTo(server);
+    }
+
+    private void keep(final Transport.Line line) {
+        answered.add(line);
+        if (answered.size() == ASKED_AT_ONCE_MIN) {
+            answered.remove().abandon();
+        }
+    }
+
+    private void abandonAnswered() {
+        answered.forEach(Transport.Line::abandon);
+        answered.clear();
     }
 
     private boolean isPromising(final Probe probe) {
@@ -99,7 +129,14 @@ final class Search {
             onFound.accept(new Found(probe.server, probe.line));
             return;
         }
-        probe.line.abandon();
+        if (isStopped || hasLasted(URGENT_FOR)) {
+            probe.line.abandon();
+            abandonAnswered();
+        } else if (answer != null && loop.transport.servers().size() == 1) {
+            keep(probe.line);
+        } else {
+            probe.line.abandon();
+        }
         if (isStopped) {
             return;
         }
@@ -107,9 +144,8 @@ final class Search {
             attachment.onClusterFault();
         }
         attachment.onRefusal(probe.server, response);
-        // One address may stand for three nodes.
         if (!hasLasted(URGENT_FOR)
-                && asked % Math.max(3, loop.transport.servers().size()) != 0) {
+                && asked % Math.max(ASKED_AT_ONCE_MIN, loop.transport.servers().size()) != 0) {
             askNext();
         }
     }
@@ -124,6 +160,7 @@ final class Search {
     void stop() {
         isStopped = true;
         cancelTimer.run();
+        abandonAnswered();
         List.copyOf(open.values()).forEach(exchange -> exchange.giveUp("a node was found"));
     }
 }

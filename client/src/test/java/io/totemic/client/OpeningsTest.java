@@ -29,7 +29,23 @@ final class OpeningsTest {
     void shouldNotWaitForAHandshakeThatHangs() {
         assertThat(openings.tryToBegin(0)).isTrue();
 
-        assertThat(openings.tryToBegin(1_499 * MS)).isFalse();
-        assertThat(openings.tryToBegin(1_500 * MS)).isTrue();
+        assertThat(openings.tryToBegin(3_999 * MS)).isFalse();
+        assertThat(openings.tryToBegin(4_000 * MS)).isTrue();
+    }
+
+    @Test
+    void shouldStopPausingWhileABalancerKeepsMissingTheNode() {
+        openings.onEnded(0, 1_000 * MS);
+        openings.onMissed(1_000 * MS);
+        assertThat(openings.tryToBegin(1_000 * MS)).isFalse();
+
+        openings.onEnded(2_500 * MS, 3_500 * MS);
+        openings.onMissed(3_500 * MS);
+        assertThat(openings.tryToBegin(3_500 * MS)).isTrue();
+
+        openings.onReached();
+        openings.onEnded(4_000 * MS, 5_000 * MS);
+        openings.onMissed(5_000 * MS);
+        assertThat(openings.tryToBegin(5_000 * MS)).isFalse();
     }
 }

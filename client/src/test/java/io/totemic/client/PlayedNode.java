@@ -33,6 +33,11 @@ final class PlayedNode implements Transport {
     /** Gives null for a call whose connection breaks. */
     Function<Call, Answer> answers = call -> new Answer.Done();
 
+    /** The lines that have been made, and those of them that are not abandoned. */
+    int lines;
+
+    int openLines;
+
     private final int version;
     private final TreeSet<Timer> timers =
             new TreeSet<>(Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
@@ -62,6 +67,23 @@ final class PlayedNode implements Transport {
     public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
         final long delayMs = calls.get(0) instanceof Call.Heartbeat ? 500 : 10;
         return schedule(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> onResponse.accept(respond(calls)));
+    }
+
+    @Override
+    public Line lineTo(final int server) {
+        lines++;
+        openLines++;
+        return new Line() {
+            @Override
+            public Runnable send(final List<Call> calls, final Consumer<Response> onResponse) {
+                return PlayedNode.this.send(server, calls, onResponse);
+            }
+
+            @Override
+            public void abandon() {
+                openLines--;
+            }
+        };
     }
 
     private Response respond(final List<Call> calls) {
