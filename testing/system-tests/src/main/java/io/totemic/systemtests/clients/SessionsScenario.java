@@ -37,6 +37,9 @@ public final class SessionsScenario extends Scenario {
     /** All hosts share this machine, so each fault waits until the last move and the compilers have left it room. */
     private static final Duration CALM = Duration.ofSeconds(15);
 
+    /** For the same reason, a keeper starts again only when its clients have moved. */
+    private static final Duration DOWN_FOR = Duration.ofSeconds(6);
+
     private static final Duration CUT_FOR = Duration.ofSeconds(12);
     private static final String BALANCER = "https://127.0.0.1:7627";
 
@@ -188,6 +191,7 @@ public final class SessionsScenario extends Scenario {
     }
 
     private void restart(final int node, final String what) throws InterruptedException {
+        Thread.sleep(DOWN_FOR.toMillis());
         ring.startNode(node);
         awaitReady();
         sayDone(node, what);
