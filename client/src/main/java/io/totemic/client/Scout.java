@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -59,9 +60,13 @@ final class Scout {
     private final Set<StateName> hindered = new LinkedHashSet<>();
     private Runnable cancelLook = () -> {};
     private Runnable cancelHome = () -> {};
+
+    /** The states that no node served at the last look. Further looks for them are ever more seldom. */
+    private Set<StateName> soughtInVain = Set.of();
+
     private Duration slowedBy = Duration.ZERO;
     private Duration homeAfter = HOME_AFTER;
-    private long lookedAtNs;
+    private OptionalLong lookDueNs = OptionalLong.empty();
     private long turn;
     private boolean isLooking;
 
@@ -70,12 +75,12 @@ final class Scout {
         this.session = session;
         this.onFound = onFound;
         homeNode = session.node;
-        lookedAtNs = loop.nowNs();
     }
 
     /** The session has a node again, which may be the one that it had. */
     void onPlaced() {
         pause();
+        endLook(Set.of());
         goHomeLater();
     }
 
@@ -84,6 +89,7 @@ final class Scout {
         turn++;
         isLooking = false;
         hindered.clear();
+        lookDueNs = OptionalLong.empty();
         cancelLook.run();
     }
 
@@ -93,21 +99,31 @@ final class Scout {
     }
 
     void onHindered(final List<StateName> states) {
-        if (states.isEmpty()) {
-            return;
-        }
         hindered.addAll(states);
-        if (!isLooking) {
-            isLooking = true;
-            final boolean isLasting = loop.nowNs() - lookedAtNs < 2 * LOOKS_APART_MAX.toNanos();
-            slowedBy = isLasting ? slowedBy.plus(LOOKS_SLOW_DOWN_BY) : Duration.ZERO;
-            final Duration first = states.stream().anyMatch(StateName::isTable) ? TABLE_HINDERED_FOR : HINDERED_FOR;
-            cancelLook = loop.after(Collections.min(List.of(first.plus(slowedBy), LOOKS_APART_MAX)), this::look);
+        for (final StateName state : states) {
+            final long dueNs = loop.nowNs() + patienceWith(state).toNanos();
+            if (!isLooking && (lookDueNs.isEmpty() || dueNs - lookDueNs.getAsLong() < 0)) {
+                cancelLook.run();
+                lookDueNs = OptionalLong.of(dueNs);
+                cancelLook = loop.at(dueNs, this::look);
+            }
         }
     }
 
+    private Duration patienceWith(final StateName state) {
+        final Duration first = state.isTable() ? TABLE_HINDERED_FOR : HINDERED_FOR;
+        return soughtInVain.contains(state) ? Collections.min(List.of(first.plus(slowedBy), LOOKS_APART_MAX)) : first;
+    }
+
+    private void endLook(final Set<StateName> stillLacking) {
+        isLooking = false;
+        soughtInVain = stillLacking;
+        slowedBy = stillLacking.isEmpty() ? Duration.ZERO : slowedBy.plus(LOOKS_SLOW_DOWN_BY);
+    }
+
     private void look() {
-        lookedAtNs = loop.nowNs();
+        lookDueNs = OptionalLong.empty();
+        isLooking = true;
         final List<StateName> states = Stream.concat(hindered.stream(), session.states().stream())
                 .distinct()
                 .limit(Limits.STATES_IN_SESSION_MAX)
@@ -116,7 +132,7 @@ final class Scout {
         ask(session.line, states, here -> {
             final Set<StateName> lacking = here.map(Scout::lackingOn).orElse(Set.of());
             if (lacking.isEmpty()) {
-                isLooking = false;
+                endLook(Set.of());
             } else {
                 final int servers = loop.transport.servers().size();
                 final List<Integer> others = IntStream.range(1, servers == 1 ? TRIES + 1 : servers)
@@ -124,7 +140,7 @@ final class Scout {
                         .toList();
                 final Predicate<Answer.Checked> isBetter = there -> lacking.containsAll(lackingOn(there))
                         && !lackingOn(there).containsAll(lacking);
-                tryEach(others, states, isBetter, found -> moveIfStillLacking(found, lacking), () -> isLooking = false);
+                tryEach(others, states, isBetter, found -> moveIfStillLacking(found, lacking), () -> endLook(lacking));
             }
         });
     }
@@ -139,7 +155,7 @@ final class Scout {
                     } else if (Attachment.answerOf(response) instanceof Answer.Checked here
                             && lackingOn(here).isEmpty()) {
                         better.line().abandon();
-                        isLooking = false;
+                        endLook(Set.of());
                     } else {
                         onFound.accept(
                                 better,

@@ -90,4 +90,10 @@ final class ApplicationHistoryTest {
     void shouldStartANodeAgainThatFailedWhileItWasLeaving() {
         assertHolds(4, 943531210368L);
     }
+
+    /** After many changes of the ring, a client waited four seconds before it left a keeper that was blocked. */
+    @Test
+    void shouldLeaveABlockedKeeperSoonAfterManyChangesOfTheRing() {
+        assertHolds(4, 336825798951L);
+    }
 }

@@ -1,0 +1,63 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** All nodes lack the same states, so the scout never finds a better one. */
+final class ScoutTest {
+    private static final StateName MAP = StateName.parse("map/stock");
+
+    private final PlayedNode node = new PlayedNode(Call.VERSION);
+    private final Loop loop = new Loop(node);
+    private final Session session = new Session(
+            loop, 0, node.lineTo(0), new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true), Optional::empty);
+    private final Scout scout = new Scout(loop, session, (found, why) -> {});
+
+    private long looksFor(final StateName state) {
+        return node.received(Call.CheckStates.class).stream()
+                .filter(call -> call.states().contains(state))
+                .count();
+    }
+
+    /** Heartbeats name the states twice a second. */
+    private void hinder(final Duration time, final StateName... states) {
+        node.answers = call -> new Answer.Checked(1, List.of(), List.of(states));
+        for (long ms = 0; ms < time.toMillis(); ms += 500) {
+            scout.onHindered(List.of(states));
+            node.runFor(Duration.ofMillis(500));
+        }
+    }
+
+    @Test
+    void shouldLookForATableInTimeWhileItLooksSeldomForAMap() {
+        hinder(Duration.ofMinutes(1), MAP);
+        // Each look asks the own node, and then the address three times.
+        assertThat(looksFor(MAP) / 4).isBetween(12L, 16L);
+
+        hinder(Duration.ofMillis(1_500), MAP, StateName.LOCKS);
+
+        assertThat(looksFor(StateName.LOCKS)).isPositive();
+    }
+
+    @Test
+    void shouldBeginAfreshOnAnotherNode() {
+        hinder(Duration.ofMinutes(1), StateName.LOCKS);
+        final long before = looksFor(StateName.LOCKS);
+
+        scout.onPlaced();
+        hinder(Duration.ofMillis(1_500), StateName.LOCKS);
+
+        assertThat(looksFor(StateName.LOCKS)).isGreaterThan(before);
+    }
+}
