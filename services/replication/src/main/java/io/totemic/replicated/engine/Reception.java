@@ -39,7 +39,7 @@ import java.util.function.Supplier;
  * lasts     revoked                                   REVOKED
  * lasts     gone, or not made by the attach           ABSENT
  * run out   in its epoch                              DISPLACED    end at its place
- * closed    any                                       DISPLACED    end by its client
+ * closed    any                                       DISPLACED    end by its client, until the guest is gone
  * (none)    orphan, or hosted here, for its timeout                end at its place
  * </pre>
  */
@@ -71,6 +71,9 @@ public final class Reception<S, C, R> {
     private final Map<Long, Vacancy> vacancies = new LinkedHashMap<>();
     /** The epochs of the guests whose visits have run out here, until their end is applied. */
     private final Map<Long, Long> overdue = new HashMap<>();
+
+    /** The guests whose clients have closed their sessions, and whose end the replicas have not confirmed. */
+    private final Set<Long> closed = new HashSet<>();
 
     private final Set<Long> ending = new HashSet<>();
     private BooleanSupplier isInForce = () -> true;
@@ -259,7 +262,14 @@ public final class Reception<S, C, R> {
 
     private void end(final long key, final Place since) {
         if (ending.add(key) || since.equals(Place.NONE)) {
-            send(() -> new GuestCommand.End(key, since), isDone -> ending.remove(key));
+            send(() -> new GuestCommand.End(key, since), isDone -> {
+                ending.remove(key);
+                // A change of the ring must not leave the locks of a closed client taken for its whole timeout.
+                if (!isDone && since.equals(Place.NONE) && guests.byKey().containsKey(key)) {
+                    closed.add(key);
+                    tickSoon();
+                }
+            });
         }
     }
 
@@ -282,6 +292,9 @@ public final class Reception<S, C, R> {
         final Map<Long, Vacancy> before = Map.copyOf(vacancies);
         vacancies.clear();
         for (final Guest guest : guests.byKey().values()) {
+            if (isServing && closed.remove(guest.key())) {
+                end(guest.key(), Place.NONE);
+            }
             if (guest.isOrphan() || (guest.host().equals(self) && !isVisited(guest))) {
                 final Vacancy last = before.get(guest.key());
                 final long ns = last == null || !last.since.equals(guest.since()) ? 0 : last.ns + countedNs;
@@ -293,6 +306,7 @@ public final class Reception<S, C, R> {
             }
         }
         overdue.keySet().retainAll(vacancies.keySet());
+        closed.retainAll(guests.byKey().keySet());
         if (isServing && (!vacancies.isEmpty() || stays.values().stream().anyMatch(stay -> !stay.visit.isHosted()))) {
             tickSoon();
         }

@@ -594,4 +594,24 @@ final class LastingSessionTest {
 
         cluster.await(successor, Duration.ofSeconds(4));
     }
+
+    /** Found by seed 3458517919 of the application: the end of the session was sent once, and the ring dropped it. */
+    @SimulatedTest(
+            seeds = 4,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldEndTheRequestOfAClientThatClosesWhileTheRingChanges(final SimulatedCluster given) {
+        start(given);
+        final HeldLock held = await(request(cluster.client(2)));
+        final SimulatedClient waiter = cluster.client(Duration.ofMinutes(1), 1);
+        final CompletableFuture<HeldLock> unused = request(waiter);
+        cluster.runFor(SOON).kill(3).runFor(Duration.ofMillis(10 * (cluster.seed() % 4)));
+
+        waiter.totemic().closeAsync();
+        cluster.runFor(Duration.ofSeconds(3));
+        held.close();
+        final CompletableFuture<HeldLock> next = request(cluster.client(2));
+        cluster.runFor(Duration.ofSeconds(3));
+
+        assertThat(next).isCompleted();
+    }
 }
