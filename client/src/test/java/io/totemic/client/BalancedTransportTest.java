@@ -36,7 +36,7 @@ final class BalancedTransportTest {
 
     @BeforeEach
     void start() throws IOException {
-        balancer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        balancer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         balancer.createContext("/", this::answer);
         balancer.start();
         transport = new HttpTransport(

@@ -63,7 +63,7 @@ final class SlowHandshakeTest {
     @BeforeEach
     void start(@TempDir final Path directory) throws Exception {
         final SSLContext tls = selfSigned(directory.resolve("keys"));
-        server = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override
             public void configure(final HttpsParameters parameters) {
