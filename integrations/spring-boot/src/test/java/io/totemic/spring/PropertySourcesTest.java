@@ -110,7 +110,6 @@ final class PropertySourcesTest {
                         "TOTEMIC_SETTINGS_MANAGEMENT_HOSTS", "c, d",
                         "TOTEMIC_CLUSTER_SERVICE_HOST", "10.0.0.1",
                         "TOTEMIC_CLUSTER_PORT_5405_UDP_ADDR", "10.0.0.1",
-                        "TOTEMIC_JAVA_OPTS", "-Xmx1g",
                         "TOTEMIC_PORT", "udp://10.0.0.1:5405"),
                 Map.of("totemic.settings.management.hosts[0]", "e")));
         assertThat(config.getObject("totemic").unwrapped())
