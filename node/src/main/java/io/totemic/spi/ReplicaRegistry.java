@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -182,7 +183,7 @@ public final class ReplicaRegistry {
     private final List<String> expected = new CopyOnWriteArrayList<>();
     private final Map<String, String> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
-    private final Set<Delay> delays = ConcurrentHashMap.newKeySet();
+    private final Set<Delay> delays = new CopyOnWriteArraySet<>();
     private final HostedSessions sessions = new HostedSessions();
     private final Keeping keeping = new Keeping();
     private final StateBudget budget;

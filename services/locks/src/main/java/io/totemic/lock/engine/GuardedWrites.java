@@ -9,6 +9,7 @@ import io.totemic.async.LockScope;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -134,6 +135,6 @@ final class GuardedWrites {
 
     /** The table has ended, and with it all locks that remain. */
     void close() {
-        Set.copyOf(granted).forEach(number -> onOver(number, true));
+        new TreeSet<>(granted).forEach(number -> onOver(number, true));
     }
 }

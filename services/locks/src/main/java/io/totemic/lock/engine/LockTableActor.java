@@ -54,7 +54,6 @@ import io.totemic.replicated.engine.Observation;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -130,8 +129,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final TotemicNode node;
     private final Holders holders;
 
-    /** Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. */
-    private final Set<PendingCalls> handles = Collections.newSetFromMap(new WeakHashMap<>());
+    /**
+     * Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. Each has a
+     * number, so that they end in the same order in each run of a simulation.
+     */
+    private final Map<PendingCalls, Long> handles = new WeakHashMap<>();
+
+    private long attachments;
 
     /** Those that wait for the end, and so must stay. */
     private final Set<PendingCalls> closers = new HashSet<>();
@@ -192,7 +196,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> {
                     end(NodeServices.of(node).users().hasEnded() ? ServiceEnd.NODE_ENDED : TableCalls.STOPPED);
-                    List.copyOf(handles).forEach(calls -> calls.stop(ended.orElseThrow()));
+                    stopHandles();
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
@@ -300,9 +304,15 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return replica.client.closing().isOver() ? Behaviors.stopped() : this;
     }
 
+    private void stopHandles() {
+        final TreeMap<Long, PendingCalls> inOrder = new TreeMap<>();
+        handles.forEach((calls, number) -> inOrder.put(number, calls));
+        inOrder.values().forEach(calls -> calls.stop(ended.orElseThrow()));
+    }
+
     private void onLifeCycle(final Command message) {
         if (message instanceof Attach attach) {
-            handles.add(attach.calls());
+            handles.putIfAbsent(attach.calls(), attachments++);
             attach.calls().shareMemory(NodeServices.of(node).budget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof TableSignal.Watch watching) {

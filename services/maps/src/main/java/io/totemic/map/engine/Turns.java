@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,7 +28,7 @@ final class Turns<K, V> {
 
     private final TimerScheduler<Command<K, V>> timers;
     private final Map<Bytes, List<Claim>> lines = new HashMap<>();
-    private final Set<Claim> begun = new HashSet<>();
+    private final Set<Claim> begun = new LinkedHashSet<>();
     private final Set<Claim> over = new HashSet<>();
     private List<Claim> claims = List.of();
 

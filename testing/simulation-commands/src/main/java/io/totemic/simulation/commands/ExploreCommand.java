@@ -149,8 +149,18 @@ final class ExploreCommand implements Callable<Integer> {
     static void work(final Exploration exploration) {
         try (Subject.Bench bench = new Subject.Bench()) {
             for (Optional<Exploration.Trial> next = exploration.next(); next.isPresent(); next = exploration.next()) {
-                exploration.onEnded(next.get(), violationsOf(next.get(), bench));
+                final List<String> violations = violationsOf(next.get(), bench);
+                exploration.onEnded(next.get(), violations.isEmpty() ? violations : confirmed(next.get(), violations));
             }
+        }
+    }
+
+    /** Runs a failed seed again as its replay would, and says so if that has another result. */
+    private static List<String> confirmed(final Exploration.Trial trial, final List<String> violations) {
+        try (Subject.Bench fresh = new Subject.Bench()) {
+            return violationsOf(trial, fresh).equals(violations)
+                    ? violations
+                    : List.of(violations.get(0) + "\nA second run had another result, so the replay may pass.");
         }
     }
 

@@ -14,6 +14,7 @@ import java.io.StringWriter;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,13 +93,13 @@ final class ExploreCommandTest {
         final Scripted broken = new Scripted("broken", 1, () -> {
             throw new IllegalStateException("planted");
         });
-        final Exploration exploration = exploration(Map.of(wrong, 1, broken, 1), 4);
+        final Exploration exploration = exploration(Map.of(wrong, 1, broken, 1), 8);
 
         ExploreCommand.work(exploration);
         exploration.printSummary();
 
         assertThat(exploration.hasFailures()).isTrue();
-        assertThat(printed.toString()).contains("Durability: lost", "planted", "4 seeds, 4 failed");
+        assertThat(printed.toString()).contains("Durability: lost", "planted", "4 seeds, 4 failed").doesNotContain("A second run");
         for (final Scripted subject : List.of(wrong, broken)) {
             assertThat(subject.seeds).hasSize(2).allMatch(seed -> printed.toString()
                     .contains(subject.replayCommand(seed)));
@@ -145,5 +146,16 @@ final class ExploreCommandTest {
 
         assertThat(printed.toString()).containsPattern("leased-reads +[1-9]").containsPattern("faults:calm +[1-9]");
         assertThat(status).isEqualTo(printed.toString().contains("FAILED ") ? ExitStatus.FAILED : ExitStatus.OK);
+    }
+
+    @Test
+    void shouldSaySoIfAFailureDoesNotRecur() {
+        final Iterator<List<String>> results = List.of(List.of("Durability: lost"), List.<String>of()).iterator();
+        final Exploration exploration = exploration(Map.of(new Scripted("erratic", 1, results::next), 1), 2);
+
+        ExploreCommand.work(exploration);
+
+        assertThat(exploration.hasFailures()).isTrue();
+        assertThat(printed.toString()).contains("Durability: lost", "A second run had another result");
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.simulation.application;
 import io.totemic.map.SharedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,6 +34,7 @@ final class Founding implements Episode {
         final NodeSet absent = stage.someOf(nodes, (nodes.size() - 1) / 2);
         final String name = "founded at " + stage.now().toMillis();
         stage.runFor(CENSUS);
+        nodes.forEach(node -> checkCensus(stage, node));
         stage.findings().tell("nodes " + absent + " fail");
         stage.hosts().crash(absent);
         stage.runFor(stage.limits().standstill(1, Duration.ZERO));
@@ -64,6 +66,13 @@ final class Founding implements Episode {
                         !stage.resultOf(isMissed) && stage.resultOf(map.get("")).isPresent(),
                         () -> "Survival: the map that a majority has begun has lost its entry");
         stage.resultOf(map.destroy());
+    }
+
+    private static void checkCensus(final Stage stage, final NodeId node) {
+        stage.findings()
+                .check(
+                        NodeServices.of(stage.totemic(node)).resources().lives().census().isPresent(),
+                        () -> "Progress: node " + node + " has taken no census, although all nodes are on its ring");
     }
 
     /** A new client, whose first call would create the map. */
