@@ -6,6 +6,8 @@ package io.totemic.simulation;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.InternalActorRef;
@@ -33,6 +35,7 @@ final class SimulatedSystem implements AutoCloseable {
 
     private final SimulatedScheduling scheduling = new SimulatedScheduling();
     private final ActorSystem<SpawnProtocol.Command> system;
+    private final List<ActorRef<?>> ofRun = new ArrayList<>();
     private long spawned;
 
     SimulatedSystem() {
@@ -67,11 +70,12 @@ final class SimulatedSystem implements AutoCloseable {
         return scheduling;
     }
 
-    /**
-     * Begins a run, in which actors get the same names as in any other run. All actors of the previous run must have
-     * ended.
-     */
+    /** Begins a run, in which actors get the same names as in any other run. */
     void begin(final long seed, final long stepBound) {
+        // An actor that was spawned for a node after its death is still there, and has one of these names.
+        scheduling.begin(seed, Long.MAX_VALUE);
+        ofRun.forEach(this::stopFamily);
+        ofRun.clear();
         scheduling.begin(seed, stepBound);
         spawned = 0;
     }
@@ -86,7 +90,9 @@ final class SimulatedSystem implements AutoCloseable {
     }
 
     <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name) {
-        return spawn(system, behavior, name);
+        final ActorRef<T> actor = spawn(system, behavior, name);
+        ofRun.add(actor);
+        return actor;
     }
 
     /** Spawns an actor in another system of this thread. */
