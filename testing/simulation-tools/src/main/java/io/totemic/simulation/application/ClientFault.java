@@ -29,16 +29,21 @@ final class ClientFault implements Episode {
         final String name = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
         stage.findings().tell(victim + " is " + name);
         stage.findings().count("faults: client is " + name);
+        final Duration delay = kind == Kind.SLOW ? stage.upTo(DELAY_MAX) : Duration.ZERO;
         switch (kind) {
             case KILLED -> application.replace(victim);
             case PAUSED -> victim.client().pause(stage.upTo(PAUSE_MAX));
             case CUT_OFF -> victim.client().cutOff();
-            case SLOW -> victim.client().delay(stage.upTo(DELAY_MAX));
+            case SLOW -> victim.client().delay(delay);
         }
         final List<Workload> workloads = application.workloadsOf(application.instances());
         final Diagnoses diagnoses =
                 new Diagnoses(stage, cast.operator(), stage.hosts().nodes());
         final Progress progress = new Progress(stage, workloads);
+        if (kind == Kind.SLOW) {
+            // A read and a write, each there and back.
+            progress.allowSlowTurn(victim, delay.multipliedBy(4));
+        }
         stage.hosts().onClientFault();
         progress.watch(
                 stage.upTo(TimeLimits.CLIENT),

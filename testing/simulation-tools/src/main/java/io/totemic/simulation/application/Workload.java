@@ -31,6 +31,11 @@ interface Workload {
     /** The latest moment up to which the service has certainly gone on. */
     Duration servedUntil();
 
+    /** Whether this instance has the lock, the office or the role at this moment, under a lease. */
+    default boolean isHeldBy(final Instance instance) {
+        return false;
+    }
+
     /** Whether the work makes replicated state grow, and so stops while the budget is used up. */
     boolean needsRoom();
 
