@@ -77,6 +77,7 @@ final class GuardedWrites {
     private Term term;
 
     private boolean isClosing;
+    private boolean isLeaving;
 
     GuardedWrites(final HeldLocks ofNode, final LongSupplier clock) {
         this.ofNode = ofNode;
@@ -120,6 +121,19 @@ final class GuardedWrites {
         isClosing = true;
     }
 
+    /** The node leaves, so its locks pass on although their holders may have open writes. */
+    void onLeaving() {
+        isLeaving = true;
+        onClosing();
+    }
+
+    /** The release of this request is about to be sent. A successor may begin before this node hears the answer. */
+    void onReleasing(final long number) {
+        if (isLeaving) {
+            onOver(number, false);
+        }
+    }
+
     /** This request is over, by a release or by a loss. */
     void onOver(final long number, final boolean isLost) {
         if (!granted.remove(number)) {
@@ -127,6 +141,9 @@ final class GuardedWrites {
         }
         if (suspended.remove(number) || (isLost && !isClosing)) {
             term.end(LockScope.Standing.LOST);
+            beginTerm();
+        } else if (isLeaving) {
+            term.end(LockScope.Standing.PASSING_ON);
             beginTerm();
         } else if (granted.isEmpty()) {
             term.end(LockScope.Standing.SAFE);

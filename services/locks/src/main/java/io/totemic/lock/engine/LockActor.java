@@ -98,7 +98,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Leaving.class, m -> {
-                    replica.writes.onClosing();
+                    replica.writes.onLeaving();
                     requests.onLeaving(effects);
                     applied();
                     replica.client.send();
@@ -171,6 +171,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private Behavior<Command> release(final ActorRef<?> owner) {
         final Long number = numbers.get(owner);
         if (number != null) {
+            replica.writes.onReleasing(number);
             requests.onRelease(number, effects);
             applied();
             // A node that leaves may be waiting for this holder, and the release must go before its departure.

@@ -319,6 +319,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             watcher = Optional.of(watching.watcher());
             show();
         } else if (message instanceof Leaving) {
+            replica.writes.onLeaving();
             vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
             holders.onReceipt(receipt.receipt());
@@ -390,6 +391,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void release(final long number) {
+        replica.writes.onReleasing(number);
         requests.onRelease(number, effects);
         holders.onOver(number);
     }

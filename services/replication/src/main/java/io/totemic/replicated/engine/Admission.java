@@ -167,7 +167,7 @@ final class Admission<S, C, R> {
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {
         final ScopeCheck check = new ScopeCheck();
         for (final CallInOrder.Item<C> item : commands) {
-            if (check.standingOf(item.scope()) != LockScope.Standing.SAFE) {
+            if (check.standingOf(item.scope()).compareTo(LockScope.Standing.PASSING_ON) > 0) {
                 return false;
             }
         }

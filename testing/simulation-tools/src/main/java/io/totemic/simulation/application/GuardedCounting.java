@@ -64,7 +64,7 @@ final class GuardedCounting implements Workload {
     /** Also asks instances that are paused, because they could have asked just before their pause. */
     @Override
     public void checkStep() {
-        holders.removeIf(Holder::stopIfLeft);
+        holders.removeIf(Holder::hasLeft);
         Optional<Instance> first = Optional.empty();
         for (final Holder holder : holders) {
             final Optional<Place> token = holder.token();
@@ -84,6 +84,11 @@ final class GuardedCounting implements Workload {
     @Override
     public Duration servedUntil() {
         return guarded.counter().lastConfirmed();
+    }
+
+    @Override
+    public boolean isHeldBy(final Instance instance) {
+        return holders.stream().anyMatch(holder -> holder.instance().equals(instance) && holder.token().isPresent());
     }
 
     @Override

@@ -41,7 +41,6 @@ final class Holder implements Workload.Worker {
     /** A turn whose guard was gone when it was to write. */
     private Optional<Turn> paused = Optional.empty();
 
-    private Optional<CompletionStage<Place>> unfencedWrite = Optional.empty();
 
     private boolean isReading;
     private boolean isWriting;
@@ -68,14 +67,7 @@ final class Holder implements Workload.Worker {
         return isLate;
     }
 
-    /**
-     * Whether the instance is gone. A node that leaves passes its offices and roles on in an orderly way, which ends no
-     * write. The manual asks a holder to wait for its write or to cancel it, and a simulated listener cannot wait.
-     */
-    boolean stopIfLeft() {
-        if (!instance.isAlive() && instance instanceof NodeInstance) {
-            unfencedWrite.ifPresent(write -> write.toCompletableFuture().cancel(false));
-        }
+    boolean hasLeft() {
         return !instance.isAlive();
     }
 
@@ -140,7 +132,6 @@ final class Holder implements Workload.Worker {
         final CompletionStage<Place> put = guarded.isFenced
                 ? fenced(ended.token, map.fencedBy(key, ended.token).put(key, text))
                 : map.put(key, text);
-        unfencedWrite = Optional.of(put).filter(call -> !guarded.isFenced);
         instance.await(
                 put,
                 revision -> {

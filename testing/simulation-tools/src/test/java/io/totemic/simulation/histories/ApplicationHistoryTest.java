@@ -96,4 +96,16 @@ final class ApplicationHistoryTest {
     void shouldLeaveABlockedKeeperSoonAfterManyChangesOfTheRing() {
         assertHolds(4, 336825798951L);
     }
+
+    /** A slow holder kept its lease for eleven seconds, which were counted against the time to give the lock up. */
+    @Test
+    void shouldLetASlowHolderWorkWhileItKeepsItsLease() {
+        assertHolds(4, 365180885385L);
+    }
+
+    /** A node left while its map was catching up, and sent the write of its leader after the successor had read. */
+    @Test
+    void shouldSendNoWriteThatWasHeldBackWhenALeavingNodeHandsItsOfficeOver() {
+        assertHolds(4, 756493719092L);
+    }
 }
