@@ -51,6 +51,11 @@ final class Openings {
         }
     }
 
+    /** A client that has just begun needs a connection beside that of its heartbeats, and no other will become free. */
+    synchronized void onSessionOpened(final long nowNs) {
+        nextNs = nowNs;
+    }
+
     /** A new connection has reached the node. */
     synchronized void onReached() {
         misses = 0;

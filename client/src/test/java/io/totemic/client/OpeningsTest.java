@@ -48,4 +48,13 @@ final class OpeningsTest {
         openings.onMissed(5_000 * MS);
         assertThat(openings.tryToBegin(5_000 * MS)).isFalse();
     }
+
+    @Test
+    void shouldLetANewClientMakeItsFirstCallAtOnce() {
+        openings.onEnded(0, 300 * MS);
+        openings.onSessionOpened(400 * MS);
+
+        assertThat(openings.tryToBegin(400 * MS)).isTrue();
+        assertThat(openings.tryToBegin(401 * MS)).isFalse();
+    }
 }
