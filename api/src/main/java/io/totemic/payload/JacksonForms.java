@@ -4,6 +4,7 @@
  */
 package io.totemic.payload;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
@@ -47,8 +48,11 @@ final class JacksonForms {
             final Supplier<ObjectMapper> fixed,
             final Supplier<ObjectMapper> fixedPlain,
             final Supplier<ObjectMapper> withModules) {
-        final ObjectMapper timed = OtherSettings.withMilliseconds(configured);
-        exact = timed.readerFor(type).with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        final ObjectMapper timed = OtherSettings.withMilliseconds(configured).registerModule(WholeNumbers.module());
+        exact = timed.readerFor(type)
+                .with(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
         keyWriters = List.of(
                 new Lazy<>(() -> Mappers.writerOf(fixed.get(), type)),
                 new Lazy<>(() -> Mappers.writerOf(withModules.get(), type)));
@@ -58,6 +62,7 @@ final class JacksonForms {
         tolerant = new Lazy<>(() -> OtherSettings.withSpellings(timed).readerFor(type));
         tolerantWithoutApplication =
                 new Lazy<>(() -> OtherSettings.withSpellings(OtherSettings.withMilliseconds(fixed.get()))
+                        .registerModule(WholeNumbers.module())
                         .readerFor(type)
                         .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
                         .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY));
@@ -90,8 +95,12 @@ final class JacksonForms {
         for (final Supplier<ObjectReader> reader : List.<Supplier<ObjectReader>>of(
                 () -> exact, keyReaders.get(0), keyReaders.get(1), wrapped, tolerant, tolerantWithoutApplication)) {
             // A property that the class computes is skipped here, and compared afterwards.
-            final Object key =
-                    readOrNull(() -> reader.get().without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES), bytes);
+            final Object key = readOrNull(
+                    () -> reader.get()
+                            .without(
+                                    DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                                    DeserializationFeature.FAIL_ON_TRAILING_TOKENS),
+                    bytes);
             if (key != null
                     && reproducing.stream().anyMatch(by -> Reproduction.succeeds(stored, key, by.get(), type))) {
                 return key;
@@ -102,6 +111,7 @@ final class JacksonForms {
 
     /** Reads bytes that the application's mapper cannot read, or in which it would skip a property. */
     private Object readOtherForm(final byte[] bytes) throws IOException {
+        requireOneValue(bytes);
         for (int form = 0; form < keyWriters.size(); form++) {
             final Object key = readOrNull(keyReaders.get(form), bytes);
             if (key != null && isWrittenAs(keyWriters.get(form), key, bytes)) {
@@ -120,6 +130,16 @@ final class JacksonForms {
                 throw e;
             }
             return read;
+        }
+    }
+
+    /** The readers cannot check this, because a deserializer of the application need not read all of its value. */
+    private void requireOneValue(final byte[] bytes) throws IOException {
+        try (JsonParser in = exact.createParser(bytes)) {
+            in.nextToken();
+            if (in.skipChildren().nextToken() != null) {
+                throw new IOException("further bytes follow its value");
+            }
         }
     }
 

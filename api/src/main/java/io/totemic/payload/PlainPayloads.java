@@ -4,16 +4,10 @@
  */
 package io.totemic.payload;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -25,10 +19,13 @@ import java.util.function.Function;
 /** Writes and reads the payloads of {@link SerializedPayloads} without Pekko, as a node with default settings does. */
 @InternalApi
 public final class PlainPayloads {
-    private static final ObjectMapper TREES = new ObjectMapper(new CBORFactory());
-
     /** Pekko's default bindings. */
-    private record Primitives(ObjectMapper mapper) implements Bindings {
+    private record Primitives() implements Bindings {
+        @Override
+        public ObjectMapper mapper() {
+            return FixedSettings.mapper(FixedSettings.Format.CBOR);
+        }
+
         @Override
         public Optional<Envelope> write(final Object message) {
             return Envelope.ofPrimitive(message);
@@ -61,7 +58,7 @@ public final class PlainPayloads {
     private PlainPayloads() {}
 
     public static <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
-        return new SerializedPayloads<>(new Primitives(FixedSettings.mapper(FixedSettings.Format.CBOR)), type);
+        return new SerializedPayloads<>(new Primitives(), type);
     }
 
     /** The payload of a string, long, integer, boolean or byte array. */
@@ -93,30 +90,6 @@ public final class PlainPayloads {
                             .matches("[\\w.$#-]*");
         } catch (final BufferUnderflowException noEnvelope) {
             return false;
-        }
-    }
-
-    /** The payload of the JSON value at which the parser stands. It is copied without a tree, which would be large. */
-    public static byte[] ofJson(final JsonParser json) throws IOException {
-        final ByteArrayOutputStream payload = new ByteArrayOutputStream();
-        payload.write(SerializedPayloads.CBOR);
-        try (JsonGenerator cbor = TREES.createGenerator(payload)) {
-            cbor.copyCurrentStructure(json);
-        }
-        return payload.toByteArray();
-    }
-
-    /** What the payload contains; empty if a codec or serializer of the application has written it. */
-    public static Optional<JsonNode> toJson(final byte[] payload) {
-        if (payload.length < 2 || payload[0] != SerializedPayloads.CBOR) {
-            return toPrimitive(payload).map(TREES::valueToTree);
-        }
-        try {
-            return Optional.of(TREES.reader()
-                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-                    .readTree(payload, 1, payload.length - 1));
-        } catch (final IOException | RuntimeException noCbor) {
-            return Optional.empty();
         }
     }
 }

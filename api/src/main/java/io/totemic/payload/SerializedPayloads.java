@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
@@ -15,11 +16,13 @@ import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -45,6 +48,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private static final byte SERIALIZED = Envelope.KIND;
     private static final byte[] EMPTY_OBJECT = {CBOR, (byte) 0xA0};
 
+    private static final Set<Type> PRIMITIVES = Set.of(String.class, Long.class, Integer.class, Boolean.class);
     private static final String REMEDY = ". Declare the exact type, with its type arguments (PayloadType); make a"
             + " common supertype a sealed interface, or give it @JsonTypeInfo; or use a PayloadCodec";
 
@@ -52,8 +56,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private final JavaType type;
     private final Bindings bound;
-    private final JacksonForms forms;
-    private final ObjectWriter writer;
+    private final Supplier<JacksonForms> forms;
+    private final Supplier<ObjectWriter> writer;
     private final Supplier<ObjectWriter> configuredKeys;
     private final Supplier<ObjectWriter> earlierKeys;
     private final Supplier<ObjectWriter> formerKeys;
@@ -64,21 +68,32 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     SerializedPayloads(final Bindings bound, final PayloadType<T> named) {
         this.bound = bound;
-        final ObjectMapper configured = bound.mapper();
-        final Mappers mappers = Mappers.of(configured);
-        type = mappers.values().constructType(named.type());
-        writer = Mappers.writerOf(mappers.values(), type);
-        configuredKeys = new Lazy<>(() -> Mappers.writerOf(mappers.keys(), type));
-        earlierKeys = new Lazy<>(() -> NormalForms.sortingOnly(mappers.values()).writerFor(type));
-        formerKeys = new Lazy<>(() -> mappers.plain().writerFor(type));
+        final Supplier<ObjectMapper> configured = new Lazy<>(bound::mapper);
+        final Supplier<Mappers> mappers = new Lazy<>(() -> Mappers.of(configured.get()));
+        // Strings and longs need no mapper, and making one would be a large part of the start of a command.
+        final boolean isPrimitive = PRIMITIVES.contains(named.type());
+        type = (isPrimitive
+                        ? TypeFactory.defaultInstance()
+                        : mappers.get().values().getTypeFactory())
+                .constructType(named.type());
+        writer = new Lazy<>(() -> Mappers.writerOf(mappers.get().values(), type));
+        configuredKeys = new Lazy<>(() -> Mappers.writerOf(mappers.get().keys(), type));
+        earlierKeys =
+                new Lazy<>(() -> NormalForms.sortingOnly(mappers.get().values()).writerFor(type));
+        formerKeys = new Lazy<>(() -> mappers.get().plain().writerFor(type));
         final Supplier<Mappers> fixed = new Lazy<>(() -> Mappers.of(FixedSettings.mapper(FixedSettings.Format.CBOR)));
-        forms = new JacksonForms(
+        forms = new Lazy<>(() -> new JacksonForms(
                 type,
-                mappers.values(),
-                mappers.plain(),
+                mappers.get().values(),
+                mappers.get().plain(),
                 () -> fixed.get().keys(),
                 () -> fixed.get().plain(),
-                new Lazy<>(() -> Mappers.of(FixedSettings.imposedOn(configured)).keys()));
+                new Lazy<>(() ->
+                        Mappers.of(FixedSettings.imposedOn(configured.get())).keys())));
+        if (!isPrimitive) {
+            // Now, so that the first call does not have to wait for them.
+            List.of(writer, forms).forEach(Supplier::get);
+        }
     }
 
     @Override
@@ -113,8 +128,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                 return bytes.get();
             }
         }
-        final byte[] bytes = checked(key, write(configuredKeys.get(), key));
-        if (bytes[0] == CBOR && !Arrays.equals(bytes, write(configuredKeys.get(), decode(bytes)))) {
+        final byte[] bytes = checked(key, write(configuredKeys, key));
+        if (bytes[0] == CBOR && !Arrays.equals(bytes, write(configuredKeys, decode(bytes)))) {
             throw new UnsendableMessageException(
                     key.getClass().getName() + " cannot be a key, because a copy of it has other bytes. Make fields"
                             + " that cache something transient, and let no annotation generate an id",
@@ -135,7 +150,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     /** Empty for a class that only a serializer of its own can write. */
     private List<Function<Object, byte[]>> fixedFormsOf(final Class<?> keyClass) {
-        return bound.keyFormsOf(keyClass).orElseGet(() -> forms.keyWriters().stream()
+        return bound.keyFormsOf(keyClass).orElseGet(() -> forms.get().keyWriters().stream()
                 .<Function<Object, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
                 .toList());
     }
@@ -176,14 +191,14 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
      */
     public Optional<byte[]> configuredKey(final T key, final byte[] bytes) {
         // Settings may lose a part of the key, such as its offset. What is left is then a spelling of another key.
-        return ifWritable(earlierKeys.get(), key)
+        return ifWritable(earlierKeys, key)
                 .filter(configured -> !Arrays.equals(configured, bytes) && isSpellingOf(configured, bytes));
     }
 
     /** The other bytes under which a map may have the key with these bytes, because the plain mapper has written it. */
     public Optional<byte[]> formerKey(final T key, final byte[] bytes) {
         // Of a sealed type, only what the type itself declares was written. If that is nothing, all keys were one.
-        return ifWritable(formerKeys.get(), key)
+        return ifWritable(formerKeys, key)
                 .filter(former -> !Arrays.equals(former, bytes))
                 .filter(former -> !(type.isAbstract() && Arrays.equals(former, EMPTY_OBJECT)))
                 .filter(former -> isSpellingOf(former, bytes) || wasSharedBy(key, bytes, former));
@@ -194,15 +209,14 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
      * They do unless they refuse the key, or those bytes belong to another one.
      */
     private boolean wasSharedBy(final T key, final byte[] bytes, final byte[] former) {
-        final ObjectWriter earlier = earlierKeys.get();
-        return ifWritable(earlier, key)
+        return ifWritable(earlierKeys, key)
                         .filter(configured -> Arrays.equals(configured, bytes) || isSpellingOf(configured, bytes))
                         .isPresent()
                 && !isRewrittenAs(former, this::encodeKey, former)
-                && !isRewrittenAs(former, other -> write(earlier, other), former);
+                && !isRewrittenAs(former, other -> write(earlierKeys, other), former);
     }
 
-    private Optional<byte[]> ifWritable(final ObjectWriter by, final T key) {
+    private Optional<byte[]> ifWritable(final Supplier<ObjectWriter> by, final T key) {
         try {
             return Optional.of(write(by, key));
         } catch (final UnsendableMessageException neverStored) {
@@ -250,7 +264,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     private boolean isTooDeep(final T message, final byte[] payload) {
         if (payload[0] == CBOR) {
-            return Nesting.isTooDeep(writer.getFactory(), payload, 1);
+            return Nesting.isTooDeep(writer.get().getFactory(), payload, 1);
         }
         return bound.isTooDeep(message, payload);
     }
@@ -298,8 +312,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         return true;
     }
 
-    private byte[] write(final ObjectWriter by, final T message) {
-        return bound.write(message).map(Envelope::toPayload).orElseGet(() -> encodeCbor(by, message));
+    private byte[] write(final Supplier<ObjectWriter> by, final T message) {
+        return bound.write(message).map(Envelope::toPayload).orElseGet(() -> encodeCbor(by.get(), message));
     }
 
     private static byte[] encodeCbor(final ObjectWriter by, final Object message) {
@@ -342,8 +356,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                 case CBOR ->
                     (T)
                             (isWhole
-                                    ? forms.readWhole(Arrays.copyOfRange(payload, 1, payload.length))
-                                    : forms.read(payload, 1));
+                                    ? forms.get().readWhole(Arrays.copyOfRange(payload, 1, payload.length))
+                                    : forms.get().read(payload, 1));
                 case SERIALIZED -> (T) open(Envelope.read(buffer), isWhole);
                 default -> throw new UnreadableMessageException("it begins with " + kind + ", must be 1 or 2", null);
             };

@@ -338,7 +338,9 @@ final class HttpTransport extends RealTimeTransport {
     /** Those that may have idle connections. */
     private final Set<PinnedLine> lines = ConcurrentHashMap.newKeySet();
 
+    /** Null if no server needs it. */
     private final SSLSocketFactory tls;
+
     private final Supplier<String> token;
 
     /** One thread for each batch under way.  */
@@ -360,10 +362,13 @@ final class HttpTransport extends RealTimeTransport {
         this.token = token;
         names = urls.stream().map(ServerUrl::toString).toList();
         servers = urls.stream().map(url -> new Server(url, resolver)).toList();
-        this.tls =
-                tls.map(SSLContext::getSocketFactory).orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+        // The default context reads all root certificates, which takes long.
+        this.tls = urls.stream().anyMatch(ServerUrl::isSecure)
+                ? tls.map(SSLContext::getSocketFactory)
+                        .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault())
+                : null;
         // Jackson takes long to start, which must not count against the first server.
-        WireJson.encodeCalls(List.of(new Call.OpenSession(Call.VERSION)));
+        WireJson.prepare();
     }
 
     @Override
@@ -415,6 +420,9 @@ final class HttpTransport extends RealTimeTransport {
                 } else if (!hadReachedNode) {
                     connection.onReached(line.node);
                     line.openings.onReached();
+                }
+                if (calls.get(0) instanceof Call.OpenSession) {
+                    line.openings.onSessionOpened(System.nanoTime());
                 }
                 if (!reply.isLastOnConnection()) {
                     sending.take().ifPresent(used -> line.takeBack(used, sending, isMisdirected));

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import java.io.IOException;
@@ -58,7 +59,7 @@ final class HttpTransportTest {
         for (final int node : List.of(1, 2)) {
             final HttpServer server = HttpServer.create(new InetSocketAddress(address(node), port), 0);
             final byte[] answer =
-                    WireJson.encodeAnswers(List.of(new Answer.SessionOpened("s", node, 1, 1, null)), true);
+                    WireJson.encodeAnswers(List.of(new Answer.SessionOpened("s", node, 1, 1, null)), Forms.RAW);
             server.createContext("/", exchange -> {
                 // So each call needs a new connection.
                 exchange.getResponseHeaders().add("Connection", "close");

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import java.io.IOException;
@@ -96,7 +97,7 @@ final class PlayedNode implements Transport {
                     .toList();
             return all.contains(null)
                     ? new Failed(Failure.UNKNOWN, "broken")
-                    : new Answered(WireJson.decodeAnswers(WireJson.encodeAnswers(all, true), calls.size()));
+                    : new Answered(WireJson.decodeAnswers(WireJson.encodeAnswers(all, Forms.RAW), calls.size()));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import java.net.InetAddress;
@@ -74,7 +75,7 @@ final class SlowHandshakeTest {
             }
         });
         server.createContext("/", exchange -> {
-            final byte[] body = WireJson.encodeAnswers(List.of(new Answer.Done()), true);
+            final byte[] body = WireJson.encodeAnswers(List.of(new Answer.Done()), Forms.RAW);
             exchange.getRequestBody().readAllBytes();
             exchange.sendResponseHeaders(200, body.length);
             exchange.getResponseBody().write(body);

@@ -4,7 +4,6 @@
  */
 package io.totemic.management;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.Replicas;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
@@ -12,7 +11,7 @@ import io.totemic.lock.engine.LockQueues;
 import io.totemic.lock.engine.LockType;
 import io.totemic.management.Paging.PageView;
 import io.totemic.memory.StateUse;
-import io.totemic.payload.PlainPayloads;
+import io.totemic.payload.PayloadJson;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.StateKind;
 import io.totemic.roles.RolesType;
@@ -273,10 +272,10 @@ final class StateLists {
 
     private String render(final Object value) {
         // A keeper knows no classes, and has the bytes that the nodes and clients have written.
-        final Optional<JsonNode> plain =
-                value instanceof byte[] bytes && isKeeper ? PlainPayloads.toJson(bytes) : Optional.empty();
+        final Optional<String> plain =
+                value instanceof byte[] bytes && isKeeper ? PayloadJson.toBareText(bytes, false) : Optional.empty();
         if (plain.isPresent()) {
-            return plain.get().isTextual() ? plain.get().asText() : plain.get().toString();
+            return plain.get();
         }
         try {
             return value instanceof String text ? text : JsonAnswers.text(value);

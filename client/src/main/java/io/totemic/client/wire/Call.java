@@ -6,6 +6,7 @@ package io.totemic.client.wire;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.ThreadLocks;
@@ -75,7 +76,7 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs a new version, and must be null unless it is used.
      */
-    int VERSION = 5;
+    int VERSION = 6;
 
     /** The first version with sessions that outlive their node, and with all that belongs to them. */
     int LASTING_VERSION = 4;
@@ -500,7 +501,7 @@ public sealed interface Call {
             List<Edit> changes,
             boolean returnFormer,
             boolean allSpellings,
-            FenceField fence,
+            @JsonDeserialize(using = NeverNull.class) FenceField fence,
             Once once)
             implements ToMap, Numbered {
         public Write {

@@ -8,9 +8,9 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonMappingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
+import io.totemic.payload.PayloadJson;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.replicated.Place;
 import java.io.IOException;
@@ -18,17 +18,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
- * The JSON of keys and values. {@code "text"}, {@code 17} and {@code true} stand for Java's String, Long and Boolean;
- * {@code {"int": 17}} for an Integer; {@code {"json": ...}} for any other value; {@code {"base64": "..."}} for the
- * stored bytes. A key is never {@code json}, because equal JSON can have different bytes.
+ * The JSON of keys and values, as {@code docs/reference/client-protocol.md} lists it. A key is never {@code json} or
+ * {@code typed}, because equal JSON can have different bytes.
  */
 final class DataForms {
     private static final String BASE64 = "base64";
 
-    /** The tree of a longer value would take too much memory. */
-    private static final int JSON_BYTES_MAX = 64 * 1024;
+    private static final String INT = "int";
+    private static final String LONG = "long";
+    private static final String BYTES = "bytes";
+    private static final String UUID = "uuid";
+    private static final String JSON = "json";
+    private static final String TYPED = "typed";
 
     private DataForms() {}
 
@@ -44,18 +48,7 @@ final class DataForms {
         if (in.currentToken() != JsonToken.START_OBJECT) {
             return new EncodedKey(readPrimitive(in), null, null, false);
         }
-        final String form = String.valueOf(in.nextFieldName());
-        final JsonToken first = in.nextToken();
-        final Bytes bytes;
-        if (form.equals(BASE64)) {
-            bytes = Bytes.of(in.getBinaryValue());
-        } else if (form.equals("int") && first == JsonToken.VALUE_NUMBER_INT) {
-            bytes = Bytes.of(PlainPayloads.ofPrimitive(in.getIntValue()));
-        } else if (form.equals("json") && !isKey && first != JsonToken.VALUE_NULL) {
-            bytes = Bytes.of(PlainPayloads.ofJson(in));
-        } else {
-            throw wrongForm(in);
-        }
+        final Bytes bytes = Bytes.of(readForm(String.valueOf(in.nextFieldName()), in, isKey));
         Bytes configured = null;
         Bytes former = null;
         boolean isExact = false;
@@ -69,6 +62,34 @@ final class DataForms {
             }
         }
         return new EncodedKey(bytes, configured, former, isExact);
+    }
+
+    private static byte[] readForm(final String form, final JsonParser in, final boolean isKey) throws IOException {
+        final JsonToken first = in.nextToken();
+        if (first == JsonToken.VALUE_STRING && !form.equals(JSON) && !form.equals(TYPED)) {
+            return switch (form) {
+                case BASE64 -> in.getBinaryValue();
+                case BYTES -> PlainPayloads.ofPrimitive(in.getBinaryValue());
+                case LONG -> PlainPayloads.ofPrimitive(readLong(in));
+                case UUID -> PayloadJson.readUuid(in);
+                default -> throw wrongForm(in);
+            };
+        }
+        if (form.equals(INT) && first == JsonToken.VALUE_NUMBER_INT) {
+            return PlainPayloads.ofPrimitive(in.getIntValue());
+        }
+        if ((form.equals(JSON) || form.equals(TYPED)) && !isKey && first != JsonToken.VALUE_NULL) {
+            return PayloadJson.read(in, form.equals(TYPED));
+        }
+        throw wrongForm(in);
+    }
+
+    private static long readLong(final JsonParser in) throws IOException {
+        try {
+            return Long.parseLong(in.getText());
+        } catch (final NumberFormatException e) {
+            throw JsonMappingException.from(in, "must be the digits of a whole number from -2^63 to 2^63 - 1");
+        }
     }
 
     private static Bytes readPrimitive(final JsonParser in) throws IOException {
@@ -88,28 +109,46 @@ final class DataForms {
     private static IOException wrongForm(final JsonParser in) {
         return JsonMappingException.from(
                 in,
-                "must be a string, a whole number, a boolean, {\"int\": ...} or {\"base64\": ...};"
-                        + " a value may also be {\"json\": ...}");
+                "must be a string, a whole number, a boolean, {\"int\": 17}, or an object with a string under long,"
+                        + " bytes, uuid or base64; a value may also be {\"json\": ...} or {\"typed\": ...}");
     }
 
-    static void writeValue(final Bytes value, final JsonGenerator out, final boolean isReadable) throws IOException {
-        final Optional<JsonNode> json = isReadable
-                        && value.length() <= JSON_BYTES_MAX
-                        && PlainPayloads.toPrimitive(value.content()).isEmpty()
-                ? PlainPayloads.toJson(value.content())
-                : Optional.empty();
-        if (json.isPresent()) {
-            out.writeObject(Map.of("json", json.get()));
-        } else {
-            writeKey(new EncodedKey(value, null, null, false), out, isReadable);
+    static void writeValue(final Bytes value, final JsonGenerator out, final Forms forms) throws IOException {
+        final boolean isTyped = forms == Forms.TYPED;
+        if (forms == Forms.RAW
+                || (isTyped && PayloadJson.toUuid(value.content()).isPresent())
+                || !PayloadJson.isJson(value.content())) {
+            writeKey(new EncodedKey(value, null, null, false), out, forms);
+            return;
         }
+        out.writeStartObject();
+        out.writeFieldName(isTyped ? TYPED : JSON);
+        PayloadJson.write(value.content(), out, isTyped);
+        out.writeEndObject();
     }
 
-    static void writeKey(final EncodedKey key, final JsonGenerator out, final boolean isReadable) throws IOException {
-        final Object primitive =
-                isReadable ? PlainPayloads.toPrimitive(key.bytes().content()).orElse(null) : null;
-        if (primitive != null && !(primitive instanceof byte[])) {
-            out.writeObject(primitive instanceof Integer ? Map.of("int", primitive) : primitive);
+    /** What stands for a primitive or a UUID in JSON; empty if only the stored bytes can. */
+    private static Optional<Object> formOf(final byte[] payload, final boolean isTyped) {
+        final Object primitive = PlainPayloads.toPrimitive(payload).orElse(null);
+        if (primitive == null) {
+            return isTyped ? PayloadJson.toUuid(payload).map(id -> Map.of(UUID, id.toString())) : Optional.empty();
+        }
+        if (primitive instanceof byte[]) {
+            return isTyped ? Optional.of(Map.of(BYTES, primitive)) : Optional.empty();
+        }
+        if (isTyped
+                && primitive instanceof Long number
+                && (number > PayloadJson.SAFE_INTEGER_MAX || number < -PayloadJson.SAFE_INTEGER_MAX)) {
+            return Optional.of(Map.of(LONG, number.toString()));
+        }
+        return Optional.of(primitive instanceof Integer ? Map.of(INT, primitive) : primitive);
+    }
+
+    static void writeKey(final EncodedKey key, final JsonGenerator out, final Forms forms) throws IOException {
+        final Optional<Object> form =
+                forms == Forms.RAW ? Optional.empty() : formOf(key.bytes().content(), forms == Forms.TYPED);
+        if (form.isPresent()) {
+            out.writeObject(form.get());
             return;
         }
         out.writeStartObject();

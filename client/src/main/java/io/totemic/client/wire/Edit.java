@@ -4,6 +4,7 @@
  */
 package io.totemic.client.wire;
 
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
@@ -17,8 +18,8 @@ public record Edit(
         EncodedKey key,
         Change.Action action,
         Bytes value,
-        Boolean ifExists,
-        Place ifVersion,
+        @JsonDeserialize(using = NeverNull.class) Boolean ifExists,
+        @JsonDeserialize(using = NeverNull.class) Place ifVersion,
         Long ttlSeconds,
         boolean ephemeral) {
     private static final long TTL_SECONDS_MAX = 1L << 51;

@@ -30,6 +30,7 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -45,24 +46,39 @@ public final class WireJson {
 
     private static final int NESTING_MAX = 200;
     private static final int TOKENS_MAX = 500_000;
-    private static final ObjectMapper RAW = mapper(false, TOKENS_MAX);
-    private static final ObjectMapper READABLE = mapper(true, TOKENS_MAX);
-    private static final ObjectReader ANSWERS = mapper(false, Long.MAX_VALUE)
-            .readerFor(Answer[].class)
-            .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+    /** Writes calls and answers, and reads answers. There is only one, because each lengthens the start of a client. */
+    private static final ObjectMapper MAPPER = mapper(Long.MAX_VALUE);
+
+    private static final ObjectReader ANSWERS =
+            MAPPER.readerFor(Answer[].class).without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
     private interface Reading<T> {
         T from(JsonParser in) throws IOException;
     }
 
     private interface Writing<T> {
-        void to(T value, JsonGenerator out) throws IOException;
+        void to(T value, JsonGenerator out, Forms forms) throws IOException;
+    }
+
+    private static final class Counting extends OutputStream {
+        private long bytes;
+
+        @Override
+        public void write(final int next) {
+            bytes++;
+        }
+
+        @Override
+        public void write(final byte[] next, final int offset, final int length) {
+            bytes += length;
+        }
     }
 
     /** The names of all calls that this object reads. */
     public final List<String> names;
 
-    private final ObjectMapper decoder = mapper(false, TOKENS_MAX);
+    private final ObjectMapper decoder = mapper(TOKENS_MAX);
 
     /** Reads the calls of the Java client, and these. Each of them has a {@link JsonTypeName}. */
     public WireJson(final List<Class<? extends Call>> more) {
@@ -77,16 +93,20 @@ public final class WireJson {
                 .toList();
     }
 
-    private static ObjectMapper mapper(final boolean isReadable, final long tokensMax) {
-        final SimpleModule forms = new SimpleModule("totemic-client");
-        add(forms, Bytes.class, DataForms::readValue, (value, out) -> DataForms.writeValue(value, out, isReadable));
-        add(forms, EncodedKey.class, DataForms::readKey, (key, out) -> DataForms.writeKey(key, out, isReadable));
-        add(forms, Place.class, DataForms::readPlace, (place, out) -> out.writeString(place.toSortableString()));
+    private static ObjectMapper mapper(final long tokensMax) {
+        final SimpleModule module = new SimpleModule("totemic-client");
+        add(module, Bytes.class, DataForms::readValue, DataForms::writeValue);
+        add(module, EncodedKey.class, DataForms::readKey, DataForms::writeKey);
         add(
-                forms,
+                module,
+                Place.class,
+                DataForms::readPlace,
+                (place, out, forms) -> out.writeString(place.toSortableString()));
+        add(
+                module,
                 StateName.class,
                 in -> StateName.parse(in.getValueAsString("")),
-                (state, out) -> out.writeString(state.path()));
+                (state, out, forms) -> out.writeString(state.path()));
         final JsonFactory json = JsonFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)
@@ -94,7 +114,7 @@ public final class WireJson {
                         .build())
                 .build();
         return new ObjectMapper(json)
-                .registerModule(forms)
+                .registerModule(module)
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                 .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
@@ -113,27 +133,42 @@ public final class WireJson {
             @Override
             public void serialize(final T value, final JsonGenerator out, final SerializerProvider provider)
                     throws IOException {
-                writing.to(value, out);
+                writing.to(value, out, (Forms) provider.getAttribute(Forms.class));
             }
         });
     }
 
+    /** Lets Jackson start, which takes long. */
+    public static void prepare() {
+        encodeCalls(List.of(new Call.OpenSession(Call.VERSION)));
+    }
+
     public static byte[] encodeCalls(final List<Call> calls) {
-        return encode(RAW, calls.toArray(Call[]::new));
+        return encode(Forms.RAW, calls.toArray(Call[]::new));
     }
 
-    /** With {@code isRaw}, all keys and values are in Base64. */
-    public static byte[] encodeAnswers(final List<Answer> answers, final boolean isRaw) {
-        return encode(isRaw ? RAW : READABLE, answers.toArray(Answer[]::new));
+    public static byte[] encodeAnswers(final List<Answer> answers, final Forms forms) {
+        return encode(forms, answers.toArray(Answer[]::new));
     }
 
-    public static byte[] encodeAnswer(final Answer answer, final boolean isRaw) {
-        return encode(isRaw ? RAW : READABLE, answer);
+    public static byte[] encodeAnswer(final Answer answer, final Forms forms) {
+        return encode(forms, answer);
     }
 
-    private static byte[] encode(final ObjectMapper mapper, final Object message) {
+    /** The length of {@link #encodeAnswer}, without the memory for it. */
+    public static long lengthOf(final Answer answer, final Forms forms) {
+        final Counting sink = new Counting();
         try {
-            return mapper.writeValueAsBytes(message);
+            MAPPER.writer().withAttribute(Forms.class, forms).writeValue(sink, answer);
+        } catch (final IOException e) {
+            throw new IllegalStateException("an answer cannot be written as JSON", e);
+        }
+        return sink.bytes;
+    }
+
+    private static byte[] encode(final Forms forms, final Object message) {
+        try {
+            return MAPPER.writer().withAttribute(Forms.class, forms).writeValueAsBytes(message);
         } catch (final JsonProcessingException e) {
             throw new IllegalStateException("a message cannot be written as JSON", e);
         }
@@ -160,8 +195,8 @@ public final class WireJson {
 
     /** Reads the fields of the call with this name. */
     public Call decodeCall(final String name, final byte[] json) throws IOException {
-        try (JsonParser fields = json.length == 0 ? RAW.createParser("{}") : RAW.createParser(json);
-                TokenBuffer head = new TokenBuffer(RAW, false)) {
+        try (JsonParser fields = json.length == 0 ? decoder.createParser("{}") : decoder.createParser(json);
+                TokenBuffer head = new TokenBuffer(decoder, false)) {
             if (fields.nextToken() != JsonToken.START_OBJECT) {
                 throw new IOException("the body must be a JSON object");
             }
@@ -214,7 +249,7 @@ public final class WireJson {
     /** The sentence in the body of an HTTP error, if a node has written that. */
     public static Optional<String> detailOf(final byte[] problem) {
         try {
-            return Optional.ofNullable(RAW.readTree(problem).path("detail").textValue());
+            return Optional.ofNullable(MAPPER.readTree(problem).path("detail").textValue());
         } catch (final IOException noJson) {
             return Optional.empty();
         }

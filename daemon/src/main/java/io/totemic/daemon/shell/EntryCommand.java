@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.shell;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
@@ -72,7 +71,7 @@ public abstract class EntryCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws InterruptedException {
         try (TotemicClient client =
-                prepare(servers.builder(specification.commandLine())).connect()) {
+                prepare(servers.builder(specification.commandLine(), 0)).connect()) {
             final int status = run(client);
             return System.out.checkError() ? ExitStatus.FAILED : status;
         } catch (final IllegalArgumentException wrong) {
@@ -128,16 +127,21 @@ public abstract class EntryCommand implements Callable<Integer> {
         @Option(names = "--json", description = "Print a string as JSON too.")
         private boolean isJson;
 
+        @Option(
+                names = "--typed",
+                description = "Print typed JSON, which marks decimals, long numbers, bytes and UUIDs.")
+        private boolean isTyped;
+
         @Override
         int run(final TotemicClient client) throws ExecutionException, InterruptedException {
             final SharedMap<String, byte[]> map = mapOf(client);
             if (isPrefix) {
                 new TreeMap<>(await(map.read()).startingWith(key))
-                        .forEach((each, entry) -> print(Values.lineOf(each, Optional.of(entry))));
+                        .forEach((each, entry) -> print(Values.lineOf(each, Optional.of(entry), isTyped)));
                 return ExitStatus.OK;
             }
-            final Optional<JsonNode> value = await(map.get(key)).map(entry -> Values.toJson(entry.value()));
-            value.ifPresent(json -> print(json.isTextual() && !isJson ? json.textValue() : json.toString()));
+            final Optional<byte[]> value = await(map.get(key)).map(Entry::value);
+            value.ifPresent(found -> print(isJson || isTyped ? Values.toJson(found, isTyped) : Values.toText(found)));
             return value.isPresent() ? ExitStatus.OK : ABSENT;
         }
     }
@@ -153,6 +157,9 @@ public abstract class EntryCommand implements Callable<Integer> {
         @Option(names = "--json", description = "The value is JSON, for a map of numbers, records or lists.")
         private boolean isJson;
 
+        @Option(names = "--typed", description = "The value is typed JSON, as get --typed prints it.")
+        private boolean isTyped;
+
         @Option(
                 names = "--ttl",
                 paramLabel = "TIME",
@@ -167,7 +174,7 @@ public abstract class EntryCommand implements Callable<Integer> {
         ClientBuilder prepare(final ClientBuilder builder) throws IOException {
             lifetime = ttl == null ? Lifetime.FOREVER : Lifetime.ttl(ttl);
             final String text = value == null ? readInput() : value;
-            payload = isJson ? Values.ofJson(text) : PlainPayloads.ofPrimitive(text);
+            payload = isJson || isTyped ? Values.ofJson(text, isTyped) : PlainPayloads.ofPrimitive(text);
             return builder;
         }
 
@@ -214,13 +221,18 @@ public abstract class EntryCommand implements Callable<Integer> {
         @Option(names = "--prefix", description = "All entries whose keys begin with KEY, as lines of JSON.")
         private boolean isPrefix;
 
+        @Option(
+                names = "--typed",
+                description = "Print typed JSON, which marks decimals, long numbers, bytes and UUIDs.")
+        private boolean isTyped;
+
         @Override
         int run(final TotemicClient client) throws ExecutionException, InterruptedException {
             final SharedMap<String, byte[]> map = mapOf(client);
             await(map.get(key));
             final CompletableFuture<Void> readerGone = new CompletableFuture<>();
             final BiConsumer<String, Optional<Entry<byte[]>>> show = (each, entry) -> {
-                print(Values.lineOf(each, entry));
+                print(Values.lineOf(each, entry, isTyped));
                 if (System.out.checkError()) {
                     readerGone.complete(null);
                 }

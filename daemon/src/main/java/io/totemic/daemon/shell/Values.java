@@ -4,30 +4,30 @@
  */
 package io.totemic.daemon.shell;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.map.Entry;
+import io.totemic.payload.PayloadJson;
 import io.totemic.payload.PlainPayloads;
 import java.io.IOException;
+import java.util.Base64;
 import java.util.Optional;
 
 /** Converts between the text of scripts and the values that Java programs store. */
 final class Values {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFactory JSON = new JsonFactory();
 
     private Values() {}
 
-    static byte[] ofJson(final String text) throws IOException {
+    static byte[] ofJson(final String text, final boolean isTyped) throws IOException {
         try (JsonParser json = JSON.createParser(text)) {
             final JsonToken first = json.nextToken();
             if (first == null || first == JsonToken.VALUE_NULL) {
                 throw new IllegalArgumentException("the value must not be empty or null: remove the entry instead");
             }
-            final byte[] payload = PlainPayloads.ofJson(json);
+            final byte[] payload = PayloadJson.read(json, isTyped);
             if (json.nextToken() != null) {
                 throw new IllegalArgumentException("the value must be one JSON value, but more follows");
             }
@@ -38,16 +38,22 @@ final class Values {
     }
 
     /** Bytes that a codec of the application has written are shown in Base64. */
-    static JsonNode toJson(final byte[] payload) {
-        return PlainPayloads.toJson(payload)
-                .orElseGet(() -> JSON.createObjectNode().put("base64", payload));
+    static String toJson(final byte[] payload, final boolean isTyped) {
+        return PayloadJson.toText(payload, isTyped)
+                .orElseGet(() -> "{\"base64\":\"" + Base64.getEncoder().encodeToString(payload) + "\"}");
+    }
+
+    /** A string as it is, and any other value as JSON. */
+    static String toText(final byte[] payload) {
+        return PayloadJson.toBareText(payload, false).orElseGet(() -> toJson(payload, false));
     }
 
     /** An entry as one line of JSON, whose value is null if there is no entry. */
-    static String lineOf(final String key, final Optional<Entry<byte[]>> entry) {
-        final ObjectNode line = JSON.createObjectNode().put("key", key).putNull("value");
-        entry.ifPresent(found ->
-                line.put("revision", found.revision().toSortableString()).set("value", toJson(found.value())));
-        return line.toString();
+    static String lineOf(final String key, final Optional<Entry<byte[]>> entry, final boolean isTyped) {
+        return "{\"key\":" + toJson(PlainPayloads.ofPrimitive(key), false) + ",\"value\":"
+                + entry.map(found -> toJson(found.value(), isTyped) + ",\"revision\":\""
+                                + found.revision().toSortableString() + "\"")
+                        .orElse("null")
+                + "}";
     }
 }

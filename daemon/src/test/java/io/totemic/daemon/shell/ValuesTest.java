@@ -20,7 +20,7 @@ final class ValuesTest {
     void shouldWriteANumberThatEachTypeReads() throws IOException {
         for (final Object number : List.<Object>of(17, 17L, 17.0)) {
             final Object read =
-                    PlainPayloads.codecOf(PayloadType.of(number.getClass())).decode(Values.ofJson("17"));
+                    PlainPayloads.codecOf(PayloadType.of(number.getClass())).decode(Values.ofJson("17", false));
             assertThat(read).isEqualTo(number);
         }
     }
@@ -28,11 +28,20 @@ final class ValuesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "1 2", "{\"a\":", "text"})
     void shouldRefuseWhatIsNotOneValue(final String json) {
-        assertThatThrownBy(() -> Values.ofJson(json)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> Values.ofJson(json, false)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
+    void shouldPrintWhatWasPut() throws IOException {
+        final String plain = "{\"price\":19.90,\"amount\":12345678901234567.89}";
+        final String typed = "{\"id\":{\"$uuid\":\"123e4567-e89b-12d3-a456-426614174000\"}}";
+
+        assertThat(Values.toText(Values.ofJson(plain, false))).isEqualTo(plain);
+        assertThat(Values.toJson(Values.ofJson(typed, true), true)).isEqualTo(typed);
     }
 
     @Test
     void shouldShowForeignBytesInBase64() {
-        assertThat(Values.toJson(new byte[] {9, 9, 9}).toString()).isEqualTo("{\"base64\":\"CQkJ\"}");
+        assertThat(Values.toJson(new byte[] {9, 9, 9}, false)).isEqualTo("{\"base64\":\"CQkJ\"}");
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.simulation.kit;
 
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
@@ -175,7 +176,7 @@ public final class SimulatedClient {
                         // The actors of a crashed node still see their end, but nobody must hear of that.
                         if (network.gatewayOf(node).equals(gateway)) {
                             respond.accept(new Transport.Answered(parsed(() ->
-                                    WireJson.decodeAnswers(WireJson.encodeAnswers(answers, true), calls.size()))));
+                                    WireJson.decodeAnswers(WireJson.encodeAnswers(answers, Forms.RAW), calls.size()))));
                         }
                     }));
         } else if (random.nextBoolean()) {

@@ -6,12 +6,16 @@ package io.totemic.fuzz;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Edit;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
+import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 
 /** A batch of calls from a client. What is accepted means the same after it has been written again. */
 final class ClientCallsTarget implements FuzzTarget {
@@ -28,16 +32,36 @@ final class ClientCallsTarget implements FuzzTarget {
                 "what is written again is the same");
         for (final Call call : calls) {
             if (call instanceof Call.Write write) {
-                write.changes()
-                        .forEach(edit -> WireJson.encodeAnswer(
-                                new Answer.Unmet(
-                                        0,
-                                        new Answer.Item(
-                                                edit.key(), edit.toChange().value(), Place.NONE)),
-                                false));
+                for (final Edit edit : write.changes()) {
+                    if (edit.value() != null) {
+                        checkWayBack(edit.value(), Forms.PLAIN);
+                        checkWayBack(edit.value(), Forms.TYPED);
+                    }
+                }
             }
         }
         return true;
+    }
+
+    /** Any stored bytes can be shown. What is shown, and written back, is shown in the same way from then on. */
+    private static void checkWayBack(final Bytes value, final Forms forms) {
+        final Optional<Bytes> once = writtenBack(value, forms);
+        Expect.that(
+                once.flatMap(first -> writtenBack(first, forms)).equals(once),
+                "a value that was written back does not change again");
+    }
+
+    /** Empty if the value is nested more deeply than a client reads, or has half of a surrogate pair. */
+    private static Optional<Bytes> writtenBack(final Bytes value, final Forms forms) {
+        final byte[] json =
+                WireJson.encodeAnswers(List.of(new Answer.Unmet(0, new Answer.Item(null, value, Place.NONE))), forms);
+        try {
+            return Optional.of(((Answer.Unmet) WireJson.decodeAnswers(json, 1).get(0))
+                    .current()
+                    .value());
+        } catch (final IOException refused) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -45,6 +69,9 @@ final class ClientCallsTarget implements FuzzTarget {
         return List.of("""
                 [{"call":"write","map":"m","session":"s","changes":[
                   {"key":"a","value":{"json":{"b":[1,2.5]}},"ifVersion":"00000000000000010000000000000002"},
+                  {"key":{"long":"7"},"value":{"typed":{"$$a":[{"$decimal":"1.50"},{"$double":"NaN"},{"$integer":"7"},
+                   {"$bytes":"AQI="},{"$uuid":"123e4567-e89b-12d3-a456-426614174000"},1e-7]}}},
+                  {"key":{"bytes":"AQI="},"value":{"base64":"AZ/EgiEZB8b7P7mZmZmZmpr/"}},
                   {"key":{"int":1},"value":{"base64":"AaA="},"ttlSeconds":3,"ephemeral":true}]},
                  {"call":"scan","map":"m","prefix":{"base64":"Ag==","exact":true},"after":7,
                   "since":"00000000000000010000000000000002"},

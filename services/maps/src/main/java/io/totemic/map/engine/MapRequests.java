@@ -16,6 +16,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.payload.PayloadJson;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
@@ -101,9 +102,7 @@ final class MapRequests implements ClientRequests {
         final SortedMap<Bytes, Stored> later = map.local().entries().tailMap(FIRST_BOUND_KEY);
         return !later.isEmpty()
                 && PlainPayloads.isBound(later.firstKey().content())
-                && PlainPayloads.toJson(key.bytes().content())
-                        .filter(json -> json.isObject())
-                        .isPresent();
+                && PayloadJson.isObject(key.bytes().content());
     }
 
     private CompletionStage<Answer> answer(
