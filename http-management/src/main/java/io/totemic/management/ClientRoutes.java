@@ -6,7 +6,7 @@ package io.totemic.management;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Forms;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
@@ -17,7 +17,6 @@ import io.totemic.management.access.Credentials;
 import io.totemic.memory.ClientBudget;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,14 +26,12 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 
@@ -46,16 +43,12 @@ final class ClientRoutes implements AutoCloseable {
     static final String PREFIX = "/client/";
 
     private static final String BATCH = "batch";
-    private static final Duration BODY_WITHIN = Duration.ofSeconds(10);
 
     /** Heartbeats and other short calls are paid for with their connection. */
     private static final int PREPAID_BYTES = 8 * 1024;
 
-    /** A body and an answer take up to so many times their length while they are converted. */
-    private static final int COPIES = 4;
-
-    /** As JSON, a control character takes six bytes. */
-    private static final int READABLE_COPIES = 12;
+    /** Who has sent a request, and the room that its body takes. */
+    private record Caller(Rights rights, Supplier<String> address, Forms forms, ClientBudget.Account body) {}
 
     private final ActorSystem<?> system;
     private final Optional<Gateway> gateway;
@@ -97,31 +90,37 @@ final class ClientRoutes implements AutoCloseable {
         final String name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
         final Optional<Rights> rights = credentials.rightsOf(request);
-        final Optional<HttpResponse> refusal =
-                denialOf(request, rights.isPresent()).or(() -> refusalOf(request, name, account));
+        final CallBody body = new CallBody(budget, account);
+        final Optional<Forms> forms = formsOf(request);
+        final Optional<HttpResponse> refusal = denialOf(request, rights.isPresent())
+                .or(() -> refusalOf(request, name))
+                .or(() -> forms.isPresent()
+                        ? body.refusalOf(request.entity())
+                        : error(StatusCodes.BAD_REQUEST, "forms must be plain or typed"));
         if (refusal.isPresent()) {
             return RequestBodies.refuse(refusal.get()).handler(system).apply(request);
         }
-        final boolean isRaw =
-                request.getUri().rawQueryString().filter("raw=true"::equals).isPresent();
-        final CompletionStage<HttpEntity.Strict> body = request.entity() instanceof HttpEntity.Strict strict
-                ? CompletableFuture.completedFuture(strict)
-                : request.entity().toStrict(BODY_WITHIN.toMillis(), Limits.BODY_BYTES_MAX, system);
-        return body.handleAsync(
-                        (whole, failure) -> failure == null
-                                ? make(
-                                        name,
-                                        whole.getData().toArray(),
-                                        isRaw,
-                                        rights.orElseThrow(),
-                                        () -> addressOf(request))
-                                : CompletableFuture.completedFuture(JsonAnswers.error(
-                                                StatusCodes.REQUEST_TIMEOUT,
-                                                "the body must arrive within " + BODY_WITHIN.toSeconds() + " s")
-                                        .addHeader(Connection.create("close"))),
-                        Runnable::run)
-                .thenCompose(response -> response)
+        final Caller caller = new Caller(rights.orElseThrow(), () -> addressOf(request), forms.orElseThrow(), account);
+        return body.read(request.entity(), system)
+                .thenCompose(outcome -> outcome instanceof CallBody.Whole whole
+                        ? make(name, whole.bytes(), caller)
+                        : CompletableFuture.completedFuture(((CallBody.Refused) outcome).response()))
                 .whenComplete((response, failure) -> account.close());
+    }
+
+    /** Empty if the query names forms that this node does not know. */
+    private static Optional<Forms> formsOf(final HttpRequest request) {
+        final List<String> parameters =
+                List.of(request.getUri().rawQueryString().orElse("").split("&"));
+        if (parameters.contains("raw=true")) {
+            return Optional.of(Forms.RAW);
+        }
+        if (parameters.contains("forms=typed")) {
+            return Optional.of(Forms.TYPED);
+        }
+        return parameters.stream().anyMatch(each -> each.startsWith("forms=") && !each.equals("forms=plain"))
+                ? Optional.empty()
+                : Optional.of(Forms.PLAIN);
     }
 
     private static String addressOf(final HttpRequest request) {
@@ -146,8 +145,7 @@ final class ClientRoutes implements AutoCloseable {
                         .map(response -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer")));
     }
 
-    private Optional<HttpResponse> refusalOf(
-            final HttpRequest request, final String name, final ClientBudget.Account account) {
+    private Optional<HttpResponse> refusalOf(final HttpRequest request, final String name) {
         if (!name.equals(BATCH) && !Gateway.CALLS.names.contains(name)) {
             return error(StatusCodes.NOT_FOUND, "there is no such call; available are " + String.join(", ", paths()));
         }
@@ -162,14 +160,10 @@ final class ClientRoutes implements AutoCloseable {
                     StatusCodes.MISDIRECTED_REQUEST,
                     "this is node " + gateway.orElseThrow().node() + ": try another connection");
         }
-        final long mostBytes = Math.min(Limits.BODY_BYTES_MAX, budget.mostBytes(ClientBudget.Use.HTTP) / COPIES);
-        final long bytes = request.entity().getContentLengthOption().orElse(mostBytes);
-        if (bytes > mostBytes) {
-            return error(StatusCodes.CONTENT_TOO_LARGE, "the body must have at most " + mostBytes + " bytes");
-        }
-        if (!account.tryTake(COPIES * bytes)) {
-            budget.onRefused("the call of a client");
-            return error(StatusCodes.TOO_MANY_REQUESTS, "the budget for clients has no room for this call");
+        if (request.getHeader("Content-Encoding")
+                .filter(encoding -> !encoding.value().equalsIgnoreCase("identity"))
+                .isPresent()) {
+            return error(StatusCodes.UNSUPPORTED_MEDIA_TYPE, "the body must not be compressed");
         }
         return Optional.empty();
     }
@@ -178,12 +172,7 @@ final class ClientRoutes implements AutoCloseable {
         return Optional.of(JsonAnswers.error(status, sentence));
     }
 
-    private CompletionStage<HttpResponse> make(
-            final String name,
-            final byte[] body,
-            final boolean isRaw,
-            final Rights rights,
-            final Supplier<String> address) {
+    private CompletionStage<HttpResponse> make(final String name, final byte[] body, final Caller caller) {
         final boolean isBatch = name.equals(BATCH);
         final List<Call> calls;
         try {
@@ -191,21 +180,36 @@ final class ClientRoutes implements AutoCloseable {
         } catch (final IOException invalid) {
             return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
         }
+        if (calls.stream().allMatch(ClientRoutes::waitsForNews)) {
+            caller.body.close();
+        }
         return gateway.orElseThrow()
-                .call(calls, rights, address)
-                .thenApplyAsync(answers -> respond(answers, isBatch, isRaw), system.executionContext());
+                .call(calls, caller.rights, caller.address)
+                .thenApplyAsync(answers -> respond(answers, isBatch, caller.forms), system.executionContext());
     }
 
-    private HttpResponse respond(final List<Answer> all, final boolean isBatch, final boolean isRaw) {
+    /** These calls keep no more than a few short fields of their body. */
+    private static boolean waitsForNews(final Call call) {
+        return call instanceof Call.Heartbeat || call instanceof Call.Acquire || call instanceof Call.TakeJobs;
+    }
+
+    /** The memory that an answer takes while it is written. One byte of a value can become 14 bytes of JSON. */
+    private static long roomFor(final Answer answer, final Forms forms) {
+        final long content = answer.contentBytes();
+        return forms == Forms.RAW || content == 0
+                ? CallBody.COPIES * content
+                : 2 * (content + WireJson.lengthOf(answer, forms));
+    }
+
+    private HttpResponse respond(final List<Answer> all, final boolean isBatch, final Forms forms) {
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
-        final int copies = isRaw ? COPIES : READABLE_COPIES;
         final List<Answer> answers = all.stream()
-                .map(answer -> account.tryTake(copies * answer.contentBytes(), answer instanceof Answer.Status)
+                .map(answer -> account.tryTake(roomFor(answer, forms), answer instanceof Answer.Status)
                         ? answer
                         : withoutContent(answer))
                 .toList();
         final byte[] json =
-                isBatch ? WireJson.encodeAnswers(answers, isRaw) : WireJson.encodeAnswer(answers.get(0), isRaw);
+                isBatch ? WireJson.encodeAnswers(answers, forms) : WireJson.encodeAnswer(answers.get(0), forms);
         account.take(json.length - account.heldBytes());
         return responses.whileSent(
                 HttpResponse.create()

@@ -25,6 +25,7 @@ final class ConnectionRoom implements AutoCloseable {
     private final Occupancy port;
     private final Runnable cutOff;
     private boolean isAnswering;
+    private boolean isChunked;
     private long lastBytes;
     private long headBytes;
 
@@ -42,7 +43,7 @@ final class ConnectionRoom implements AutoCloseable {
 
     /** Counts bytes from the client. Throws if there is no room for them, which closes the connection. */
     synchronized ByteString onReceived(final ByteString bytes) {
-        if (isAnswering) {
+        if (isAnswering && !isChunked) {
             // A body passes through, and the parser asks for more only when it has passed on what it had.
             received.release(lastBytes);
         }
@@ -65,8 +66,9 @@ final class ConnectionRoom implements AutoCloseable {
     }
 
     /** The head of a request is complete. */
-    synchronized void onRequest() {
+    synchronized void onRequest(final boolean hasChunks) {
         isAnswering = true;
+        isChunked = hasChunks;
         headBytes = 0;
         port.onRequest(this);
     }
@@ -76,6 +78,12 @@ final class ConnectionRoom implements AutoCloseable {
         port.onResponse(this, isStream);
         isAnswering = false;
         received.release(received.heldBytes() - lastBytes);
+    }
+
+    /** The parser keeps a chunk until it is whole, so its bytes count until now. */
+    synchronized ByteString onChunk(final ByteString chunk) {
+        received.release(received.heldBytes() - lastBytes);
+        return chunk;
     }
 
     /** Closes the connection, to make room for another. */

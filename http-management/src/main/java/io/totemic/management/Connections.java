@@ -18,6 +18,7 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Connection;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Closes connections on which no complete request arrives in time. Pekko's own timeout counts bytes, so senders of a
@@ -76,8 +77,7 @@ final class Connections {
                     .filter(Optional::isPresent)
                     .mapAsync(1, request -> {
                         isAnswering.set(true);
-                        room.onRequest();
-                        return handler.apply(request.orElseThrow())
+                        return handler.apply(counted(request.orElseThrow(), room))
                                 .thenApplyAsync(
                                         response -> buffers.adaptTo(request.orElseThrow(), response), Runnable::run);
                     })
@@ -91,5 +91,13 @@ final class Connections {
                         return isStream ? response.addHeader(Connection.create("close")) : response;
                     });
         });
+    }
+
+    private static HttpRequest counted(final HttpRequest request, final ConnectionRoom room) {
+        final boolean isChunked = request.entity().isChunked();
+        room.onRequest(isChunked);
+        return isChunked
+                ? request.transformEntityDataBytes(Flow.<ByteString>create().map(room::onChunk))
+                : request;
     }
 }

@@ -302,7 +302,7 @@ final class ClientOverHttpsTest {
         final ObjectNode schema = content.get("schema").deepCopy();
         schema.set("components", document.get("components"));
         assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(schema)
+                        .getSchema(Schemas.withoutFurtherFields(schema))
                         .validate(json, InputFormat.JSON))
                 .as(json)
                 .isEmpty();

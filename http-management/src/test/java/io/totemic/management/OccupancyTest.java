@@ -21,10 +21,10 @@ final class OccupancyTest {
 
     @Test
     void shouldCloseAConnectionThatIsBeingAnsweredOnlyAfterAllQuietOnes() {
-        admit("backup").onRequest();
+        admit("backup").onRequest(false);
         admit("quiet");
 
-        admit("upload").onRequest();
+        admit("upload").onRequest(false);
         assertThat(closed).containsExactly("quiet");
 
         admit("probe");

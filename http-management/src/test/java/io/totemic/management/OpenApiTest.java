@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchemaFactory;
@@ -27,6 +28,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
@@ -86,6 +89,40 @@ final class OpenApiTest {
         assertThat(known.substring(known.indexOf("available are ") + "available are ".length())
                         .split(", "))
                 .containsExactlyInAnyOrderElementsOf(described);
+    }
+
+    @Test
+    void shouldResolveEveryReference() {
+        assertThat(document.findValuesAsText("$ref"))
+                .isNotEmpty()
+                .allMatch(reference -> document.at(reference.substring(1)).isObject());
+    }
+
+    /** Only the forms of keys and values are closed, because a new one is sent only to those who ask for it. */
+    @Test
+    void shouldAllowNewFieldsInAnswers() {
+        final List<String> closed = document.at("/components/schemas").properties().stream()
+                .filter(schema ->
+                        schema.getValue().findValues("additionalProperties").contains(BooleanNode.FALSE))
+                .map(Map.Entry::getKey)
+                .filter(name -> !name.endsWith("Form"))
+                .toList();
+
+        assertThat(closed).as("parts of requests").containsOnly("ClientChange", "ClientOnce", "CmapValue");
+    }
+
+    /** Generators take any other integer for one of 32 bits. */
+    @Test
+    void shouldGiveEachIntegerItsWidth() {
+        assertThat(withDescendants(document))
+                .filteredOn(schema -> schema.path("type").asText().equals("integer"))
+                .isNotEmpty()
+                .allMatch(schema -> schema.has("format"));
+    }
+
+    private static Stream<JsonNode> withDescendants(final JsonNode node) {
+        return Stream.concat(
+                Stream.of(node), StreamSupport.stream(node.spliterator(), false).flatMap(OpenApiTest::withDescendants));
     }
 
     @Test
@@ -161,7 +198,7 @@ final class OpenApiTest {
         final ObjectNode whole = schema.deepCopy();
         whole.set("components", document.get("components"));
         return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(whole)
+                .getSchema(Schemas.withoutFurtherFields(whole))
                 .validate(json, InputFormat.JSON)
                 .stream()
                 .map(Object::toString)

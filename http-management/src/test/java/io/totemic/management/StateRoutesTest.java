@@ -95,7 +95,7 @@ final class StateRoutesTest {
             final JsonNode page = json.readTree(send("GET", "/cluster/" + route + "?cursor=" + cursor + query)
                     .body());
             assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                            .getSchema(schema)
+                            .getSchema(Schemas.withoutFurtherFields(schema))
                             .validate(page))
                     .isEmpty();
             all.addAll(page.findValuesAsText(field));

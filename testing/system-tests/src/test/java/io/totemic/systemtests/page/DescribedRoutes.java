@@ -22,7 +22,9 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -131,7 +133,7 @@ final class DescribedRoutes {
         // References in the schema point into the document.
         final ObjectNode whole = schema.deepCopy();
         whole.set("components", document.get("components"));
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(whole);
+        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(withoutFurtherFields(whole));
     }
 
     HttpResponse<InputStream> send(final String method, final String url, final String accepted, final String body)
@@ -143,5 +145,19 @@ final class DescribedRoutes {
                         .header("Authorization", "Bearer " + token)
                         .build(),
                 HttpResponse.BodyHandlers.ofInputStream());
+    }
+
+    /** Users must accept fields that the document lacks, but no answer of this build may have one. */
+    private static JsonNode withoutFurtherFields(final JsonNode schema) {
+        final JsonNode copy = schema.deepCopy();
+        final Deque<JsonNode> open = new ArrayDeque<>(List.of(copy));
+        while (!open.isEmpty()) {
+            final JsonNode next = open.pop();
+            next.forEach(open::push);
+            if (next instanceof ObjectNode object && object.has("properties") && !object.has("additionalProperties")) {
+                object.put("additionalProperties", false);
+            }
+        }
+        return copy;
     }
 }

@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import io.totemic.client.wire.Limits;
+import io.totemic.memory.ClientBudget;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.Connection;
+import org.apache.pekko.util.ByteString;
+
+/** The body of a call. It takes room as its bytes arrive, whatever its framing has announced. */
+final class CallBody {
+    /** A body takes up to so many times its length while it is converted. */
+    static final int COPIES = 4;
+
+    /** Before that, it is in one buffer that doubles when it is full. */
+    private static final int COPIES_WHILE_ARRIVING = 2;
+
+    private static final Duration WITHIN = Duration.ofSeconds(10);
+
+    /** What became of a body. */
+    sealed interface Outcome {}
+
+    /** The account has {@link #COPIES} times its length. */
+    @SuppressWarnings("ArrayRecordComponent") // it is read once, and never compared
+    record Whole(byte[] bytes) implements Outcome {}
+
+    record Refused(HttpResponse response) implements Outcome {}
+
+    private final ClientBudget budget;
+    private final ClientBudget.Account account;
+    private final long mostBytes;
+    private long length;
+
+    /** Null once the body is refused. The rest is still read, because many clients listen only when they have sent. */
+    private ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+    CallBody(final ClientBudget budget, final ClientBudget.Account account) {
+        this.budget = budget;
+        this.account = account;
+        mostBytes = Math.min(Limits.BODY_BYTES_MAX, budget.mostBytes(ClientBudget.Use.HTTP) / COPIES);
+    }
+
+    /** The refusal of a body that announces too many bytes. */
+    Optional<HttpResponse> refusalOf(final HttpEntity entity) {
+        return entity.getContentLengthOption().orElse(0) > mostBytes ? Optional.of(tooLarge()) : Optional.empty();
+    }
+
+    CompletionStage<Outcome> read(final HttpEntity entity, final ActorSystem<?> system) {
+        if (entity instanceof HttpEntity.Strict strict) {
+            add(strict.getData());
+            return CompletableFuture.completedFuture(outcome(null));
+        }
+        return entity.withSizeLimit(RequestBodies.DROPPED_MAX_BYTES)
+                .getDataBytes()
+                .completionTimeout(WITHIN)
+                .runForeach(this::add, system)
+                .handleAsync((done, failure) -> outcome(failure), Runnable::run);
+    }
+
+    private void add(final ByteString more) {
+        length += more.size();
+        if (kept != null && length <= mostBytes && account.tryTake((long) COPIES_WHILE_ARRIVING * more.size())) {
+            kept.writeBytes(more.toArrayUnsafe());
+        } else {
+            kept = null;
+            account.close();
+        }
+    }
+
+    private Outcome outcome(final Throwable failure) {
+        final ByteArrayOutputStream whole = kept;
+        kept = null;
+        if (failure != null) {
+            return new Refused(refusalAfter(failure).addHeader(Connection.create("close")));
+        }
+        if (length > mostBytes) {
+            return new Refused(tooLarge());
+        }
+        if (whole == null || !account.tryTake((COPIES - COPIES_WHILE_ARRIVING) * length)) {
+            budget.onRefused("the call of a client");
+            return new Refused(JsonAnswers.error(
+                    StatusCodes.TOO_MANY_REQUESTS, "the budget for clients has no room for this call"));
+        }
+        return new Whole(whole.toByteArray());
+    }
+
+    private HttpResponse refusalAfter(final Throwable failure) {
+        if (length > mostBytes || RequestBodies.isTooLarge(failure)) {
+            return tooLarge();
+        }
+        return failure instanceof TimeoutException
+                ? JsonAnswers.error(
+                        StatusCodes.REQUEST_TIMEOUT, "the body must arrive within " + WITHIN.toSeconds() + " s")
+                : JsonAnswers.error(StatusCodes.BAD_REQUEST, "the body is incomplete or damaged");
+    }
+
+    private HttpResponse tooLarge() {
+        return JsonAnswers.error(StatusCodes.CONTENT_TOO_LARGE, "the body must have at most " + mostBytes + " bytes");
+    }
+}

@@ -1,0 +1,179 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.management;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.wire.HttpReply;
+import io.totemic.client.wire.TlsSocket;
+import io.totemic.spi.NodeServices;
+import io.totemic.waits.Waits;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Requests as the HTTP libraries of other languages frame them. */
+@Tag("full")
+@Timeout(60)
+final class FramingTest {
+    private static final String CHUNKED = "Transfer-Encoding: chunked";
+    private static ClientSite site;
+
+    private final List<Socket> sockets = new ArrayList<>();
+
+    @BeforeAll
+    static void start(@TempDir final Path directory) throws Exception {
+        site = new ClientSite(directory);
+        site.node.map("m", String.class, String.class).asMap().put("k", "v");
+    }
+
+    @AfterAll
+    static void stop() {
+        site.close();
+    }
+
+    @AfterEach
+    void shouldGetAllRoomBack() throws IOException {
+        for (final Socket socket : sockets) {
+            socket.close();
+        }
+        Waits.within(Duration.ofSeconds(30)).until(() -> usedBytes() == 0);
+    }
+
+    private static long usedBytes() {
+        return NodeServices.of(site.node.totemic())
+                .journal()
+                .host()
+                .clients()
+                .usage()
+                .usedBytes();
+    }
+
+    private Socket send(final String line, final String fields, final String body) throws Exception {
+        final Socket socket = TlsSocket.trusting(site.directory.resolve("ca"))
+                .getSocketFactory()
+                .createSocket(
+                        InetAddress.getLoopbackAddress(), URI.create(site.url).getPort());
+        sockets.add(socket);
+        socket.setSoTimeout(30_000);
+        final String head = line + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + ClientSite.TOKEN + "\r\n";
+        socket.getOutputStream().write((head + fields + "\r\n\r\n" + body.replace('\'', '"')).getBytes(UTF_8));
+        return socket;
+    }
+
+    private Socket sendInChunks(final String call, final String... chunks) throws Exception {
+        final StringBuilder body = new StringBuilder();
+        for (final String chunk : chunks) {
+            body.append(Integer.toHexString(chunk.length()))
+                    .append("\r\n")
+                    .append(chunk)
+                    .append("\r\n");
+        }
+        return send("POST /client/" + call, CHUNKED, body + "0\r\n\r\n");
+    }
+
+    private static HttpReply reply(final Socket socket) throws IOException {
+        return HttpReply.read(socket.getInputStream());
+    }
+
+    @Test
+    void shouldHoldNoRoomForCallsThatWait() throws Exception {
+        final List<Socket> waiting = new ArrayList<>();
+        for (int client = 0; client < 8; client++) {
+            final String session =
+                    reply(sendInChunks("open-session", "{}")).text().replaceFirst(".*\"session\":(\"[^\"]*\").*", "$1");
+            waiting.add(sendInChunks("heartbeat", "{'session':" + session, " ".repeat(500_000), ",'waitMs':5000}"));
+        }
+
+        // What is left is the price of sixteen connections.
+        Waits.within(Duration.ofSeconds(3)).until(() -> usedBytes() < 3_000_000);
+        for (final Socket socket : waiting) {
+            assertThat(reply(socket).status()).isEqualTo(200);
+        }
+    }
+
+    @Test
+    void shouldChargeAStalledUploadOnlyWhatItHasSent() throws Exception {
+        for (int upload = 0; upload < 10; upload++) {
+            send("POST /client/write", "Content-Length: 3000000", "{");
+        }
+
+        assertThat(reply(sendInChunks("count", "{'map':'m'}")).status()).isEqualTo(200);
+        assertThat(usedBytes()).isLessThan(3_000_000);
+    }
+
+    @Test
+    void shouldCountAChunkThatIsNotWholeYet() throws Exception {
+        send("POST /client/write", CHUNKED, "2fffff\r\n" + " ".repeat(2_000_000));
+
+        Waits.within(Duration.ofSeconds(9)).until(() -> usedBytes() > 1_900_000);
+    }
+
+    @Test
+    void shouldTakeALargeBodyAsOneChunk() throws Exception {
+        assertThat(reply(sendInChunks("count", "{'map':'m'" + " ".repeat(2_500_000) + "}"))
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void shouldGiveEachRefusalItsStatus() throws Exception {
+        final String part = " ".repeat(1_100_000);
+
+        assertThat(reply(sendInChunks("count", part, part, part)).status()).isEqualTo(413);
+        assertThat(reply(send("POST /client/count", CHUNKED, "400000\r\n{")).status())
+                .isEqualTo(413);
+        assertThat(reply(send("POST /client/count", CHUNKED, "1\r\n{{{\r\n")).status())
+                .isEqualTo(400);
+        assertThat(reply(send("POST /client/count", "Content-Encoding: gzip\r\nContent-Length: 2", "{}"))
+                        .status())
+                .isEqualTo(415);
+        assertThat(reply(sendInChunks("count?forms=tipped", "{'map':'m'}")).status())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void shouldFindItsParametersAmongOthers() throws Exception {
+        final String get = "{'map':'m','key':'k'}";
+
+        assertThat(reply(sendInChunks("get?trace=1&raw=true", get)).text()).contains("base64");
+        assertThat(reply(sendInChunks("get?raw=false&forms=typed", get)).text()).contains("\"v\"");
+    }
+
+    @Test
+    void shouldResumeAStreamOfEventsAsABrowserAsks() throws Exception {
+        final String accept = "Accept: application/json, text/event-stream";
+        final List<String> ids = firstIds(send("GET /cluster/events?after=0", accept, ""), 2);
+
+        assertThat(firstIds(send("GET /cluster/events?after=0", accept + "\r\nLast-Event-ID: " + ids.get(0), ""), 1))
+                .containsExactly(ids.get(1));
+        assertThat(reply(send("GET /cluster/events", accept + ";q=0.5", "")).fields())
+                .containsEntry("content-type", "application/json");
+    }
+
+    private static List<String> firstIds(final Socket socket, final int count) throws IOException {
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                .lines()
+                .filter(line -> line.startsWith("id:"))
+                .map(line -> line.substring("id:".length()).strip())
+                .limit(count)
+                .toList();
+    }
+}
