@@ -11,12 +11,14 @@ import io.totemic.daemon.keys.KeygenCommand;
 import io.totemic.daemon.keys.RekeyCommand;
 import io.totemic.daemon.node.NodeCommand;
 import io.totemic.daemon.node.NodeStart;
+import io.totemic.daemon.node.ShellWarmUpCommand;
 import io.totemic.daemon.node.WarmUpCommand;
 import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.JavaProcess;
 import io.totemic.daemon.recorder.BlackboxCommand;
 import io.totemic.daemon.shell.LockCommand;
+import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.daemon.state.DataCommand;
 import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
@@ -24,6 +26,7 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import picocli.CommandLine;
@@ -68,6 +71,7 @@ public final class Daemon implements Runnable {
             "demo",
             "demo-node",
             "warm-up",
+            "warm-up-shell",
             HELP);
 
     /** All arguments of these commands, including options, are passed to another module. */
@@ -104,6 +108,7 @@ public final class Daemon implements Runnable {
             case "demo-node" -> new DemoNodeCommand();
 
             case "warm-up" -> new WarmUpCommand();
+            case "warm-up-shell" -> new ShellWarmUpCommand();
             case HELP -> new HelpCommand();
             default -> throw new IllegalArgumentException("there is no command " + name);
         };
@@ -111,6 +116,7 @@ public final class Daemon implements Runnable {
 
     /** Runs the command and ends the process with its status. */
     public static void main(final String[] arguments) {
+        JavaProcess.obeyNegativeTtl();
         try {
             System.exit(statusOf(arguments));
         } catch (final Error ofJvm) {
@@ -124,6 +130,10 @@ public final class Daemon implements Runnable {
     }
 
     private static int statusOf(final String[] arguments) {
+        final Optional<CommandLine> ofScripts = ShellCommands.of(arguments);
+        if (ofScripts.isPresent()) {
+            return withFailures(ofScripts.get()).execute(arguments);
+        }
         final NodeStart start = arguments.length == 0 ? null : NodeStart.ofPlain(arguments);
         if (start != null) {
             return statusOf(start);

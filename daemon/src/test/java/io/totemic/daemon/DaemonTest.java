@@ -41,6 +41,7 @@ class DaemonTest {
                         "demo",
                         "demo-node",
                         "warm-up",
+                        "warm-up-shell",
                         "help");
     }
 

@@ -91,7 +91,8 @@ final class KeepersStory {
         narrator.say("connect from Java:");
         narrator.detail("TotemicClient.builder(\"%s\")", String.join("\", \"", servers));
         narrator.detail("    .tokenFile(Path.of(\"%s\")).connect()", clientToken);
-        narrator.say("or from a shell:");
+        narrator.say("or from a shell, or from Python:");
+        narrator.detail("export TOTEMIC_SERVERS=%s TOTEMIC_TOKEN_FILE=%s", String.join(",", servers), clientToken);
         narrator.detail(
                 "curl -H \"Authorization: Bearer $(cat %s)\" -d '{\"map\":\"greetings\",\"key\":\"hello\"}'"
                         + " %s/client/get",

@@ -21,10 +21,6 @@ import org.slf4j.Logger;
 final class StateDump {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
-    /** HotSpot leaves SIGUSR2 to us only if this variable gives it another signal. The launcher sets it. */
-    private static final String SIGNAL_OF_HOTSPOT = "_JAVA_SR_SIGNUM";
-
-    private static final String NUMBER_OF_SIGUSR2 = "12";
     private static final long ANSWERED_WITHIN_S = 5;
 
     private final Supplier<RunningNode> running;
@@ -38,7 +34,7 @@ final class StateDump {
 
     /** Installs the handler. {@code running} returns null while the node is starting. */
     static void watch(final Supplier<RunningNode> running) {
-        if (!System.getenv().getOrDefault(SIGNAL_OF_HOTSPOT, NUMBER_OF_SIGUSR2).equals(NUMBER_OF_SIGUSR2)) {
+        if (HangupSignal.isUsr2Free()) {
             HangupSignal.watch("USR2", new StateDump(running)::onSignal);
         }
     }

@@ -95,13 +95,13 @@ public final class WarmUpCommand implements Callable<Integer> {
         }
     }
 
-    private static int freePort() throws IOException {
+    static int freePort() throws IOException {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }
     }
 
-    private static String text(final Path directory, final int port) {
+    static String text(final Path directory, final int port) {
         return """
                 totem {
                     version: 2

@@ -12,6 +12,8 @@ import java.lang.reflect.Proxy;
  */
 public final class HangupSignal {
 
+    private static final String NUMBER_OF_SIGUSR2 = "12";
+
     private HangupSignal() {}
 
     /**
@@ -42,5 +44,12 @@ public final class HangupSignal {
         } catch (final ReflectiveOperationException unavailable) {
             return false;
         }
+    }
+
+    /** HotSpot leaves SIGUSR2 to us only if a variable gives it another signal. The launcher sets that variable. */
+    public static boolean isUsr2Free() {
+        return !System.getenv()
+                .getOrDefault("_JAVA_SR_SIGNUM", NUMBER_OF_SIGUSR2)
+                .equals(NUMBER_OF_SIGUSR2);
     }
 }

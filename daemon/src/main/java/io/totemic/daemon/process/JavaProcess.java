@@ -7,6 +7,7 @@ package io.totemic.daemon.process;
 import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -49,5 +50,13 @@ public final class JavaProcess {
     public static String version() {
         final String version = JavaProcess.class.getPackage().getImplementationVersion();
         return version == null ? "(not packaged)" : version;
+    }
+
+    /** Lets the launcher say how long a failed lookup of a name counts. The JDK's file java.security would win. */
+    public static void obeyNegativeTtl() {
+        final String seconds = System.getProperty("sun.net.inetaddr.negative.ttl");
+        if (seconds != null) {
+            Security.setProperty("networkaddress.cache.negative.ttl", seconds);
+        }
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.shell;
 
+import io.totemic.async.Deadline;
 import io.totemic.client.Acquisition;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.HeldLock;
@@ -18,6 +19,7 @@ import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -86,6 +88,14 @@ public final class LockCommand implements Callable<Integer> {
             description = "Time for processes that the command leaves behind to end; by default ${DEFAULT-VALUE}.")
     private Duration grace;
 
+    @Option(
+            names = "--at-least",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Keep the lock for this time even if the command ends earlier, so that other hosts skip"
+                    + " the job. Implies -n, unless -w is given.")
+    private Duration atLeast;
+
     @Parameters(index = "0", paramLabel = "NAME", description = "The key of the lock, as Java programs name it.")
     private String name;
 
@@ -96,7 +106,7 @@ public final class LockCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         try {
             check();
-            return runWith(servers.builder(specification.commandLine()));
+            return runWith(servers.builder(specification.commandLine(), command.size()));
         } catch (final IllegalArgumentException wrong) {
             return fail(ExitStatus.USAGE, wrong.getMessage());
         } catch (final IllegalStateException unserved) {
@@ -124,12 +134,11 @@ public final class LockCommand implements Callable<Integer> {
     private int runWith(final ClientBuilder builder) throws IOException, InterruptedException, ExecutionException {
         // These take long to start, so they come before the lease.
         final Guard guard = Guard.start("lock");
-        final LockedRun run = new LockedRun(guard);
+        final LockedRun run = new LockedRun(guard, command);
         try (TotemicClient client = builder.connect()) {
             // A signal during the wait withdraws the request, which would otherwise delay those behind it.
             Runtime.getRuntime().addShutdownHook(new Thread(client::close, "totemic-signal"));
-            final Acquisition result = client.attempt(
-                            name, isShared ? Mode.SHARED : Mode.EXCLUSIVE, isImmediate ? Duration.ZERO : timeout)
+            final Acquisition result = client.attempt(name, isShared ? Mode.SHARED : Mode.EXCLUSIVE, patience())
                     .toCompletableFuture()
                     .get();
             if (result instanceof Acquisition.NotGranted refusal) {
@@ -139,9 +148,13 @@ public final class LockCommand implements Callable<Integer> {
             }
 
             final HeldLock lock = (HeldLock) result;
-            final OptionalInt status = run.run(lock, command, grace);
+            final Deadline earliestEnd = Deadline.after(Objects.requireNonNullElse(atLeast, Duration.ZERO));
+            final OptionalInt status = run.run(lock, grace);
             if (!run.isGone()) {
                 return fail(LOST, "lock " + name + " was lost, and a process of the command cannot be killed");
+            }
+            if (status.isPresent()) {
+                run.linger(earliestEnd);
             }
             lock.close();
             return status.orElseGet(() -> fail(
@@ -151,6 +164,11 @@ public final class LockCommand implements Callable<Integer> {
         } finally {
             guard.end();
         }
+    }
+
+    /** Null for no limit. Who waited for a job with {@code --at-least} would run it a second time. */
+    private Duration patience() {
+        return isImmediate || (atLeast != null && timeout == null) ? Duration.ZERO : timeout;
     }
 
     private int fail(final int status, final String why) {

@@ -6,18 +6,18 @@ package io.totemic.daemon.shell;
 
 import io.totemic.async.Deadline;
 import io.totemic.client.HeldLock;
-import io.totemic.daemon.process.HangupSignal;
+import io.totemic.daemon.supervise.Caller;
+import io.totemic.daemon.supervise.Child;
 import io.totemic.daemon.supervise.Guard;
+import io.totemic.daemon.supervise.PassedSignal;
 import io.totemic.daemon.supervise.ProcessTree;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -32,30 +32,49 @@ final class LockedRun {
 
     private final Guard guard;
     private final ProcessTree tree;
-    private final Set<String> signals = ConcurrentHashMap.newKeySet();
+    private final Caller caller = Caller.read();
+    private final List<byte[]> command;
+    private final CompletableFuture<Void> askedToEnd = new CompletableFuture<>();
 
-    LockedRun(final Guard guard) {
+    /** Null until the command has begun. */
+    private Child child;
+
+    /** Until the command begins, a signal ends this process, as it would end {@code flock}. */
+    LockedRun(final Guard guard, final List<String> command) throws IOException {
         this.guard = guard;
-        tree = new ProcessTree(guard.process());
+        this.command = Caller.bytesOf(command);
+        tree = new ProcessTree(guard);
+        Stream.of(PassedSignal.values()).forEach(signal -> signal.watch(caller, this::onSignal));
+    }
+
+    private synchronized void onSignal(final PassedSignal signal) {
+        if (child == null) {
+            signal.actAsDefault();
+            return;
+        }
+        if (signal.asksToEnd()) {
+            askedToEnd.complete(null);
+        }
+        child.pass(signal);
     }
 
     /** The status of the command, once all its processes have ended; empty if they had to be stopped. */
-    OptionalInt run(final HeldLock lock, final List<String> command, final Duration grace)
-            throws IOException, InterruptedException {
-        Stream.of("HUP", "INT", "TERM").forEach(name -> HangupSignal.watch(name, () -> signals.add(name)));
+    OptionalInt run(final HeldLock lock, final Duration grace) throws IOException, InterruptedException {
         final Future<?> suspended = lock.whenSuspended().toCompletableFuture();
         final Supplier<Duration> lease = () -> suspended.isDone() ? Duration.ZERO : lock.remaining();
         try {
-            if (!guard.renew(lease, LOSS_GRACE)) {
-                return OptionalInt.empty();
-            }
-            final Process process = start(lock, command);
-            return awaitEnd(process, lease) && endLeftovers(lease, grace) && guard.end()
-                    ? OptionalInt.of(process.exitValue())
+            final Optional<Child> started = start(lock, lease);
+            return started.isPresent() && awaitEnd(started.get(), lease) && endLeftovers(lease, grace) && guard.end()
+                    ? OptionalInt.of(started.get().status().join())
                     : OptionalInt.empty();
         } finally {
             stop();
         }
+    }
+
+    /** Waits until the deadline, unless a signal has asked this process or the command to end. */
+    void linger(final Deadline until) throws InterruptedException {
+        until.await(askedToEnd);
     }
 
     /** False if a process cannot be killed, such as one of another user. */
@@ -63,25 +82,29 @@ final class LockedRun {
         return tree.living().isEmpty();
     }
 
-    private Process start(final HeldLock lock, final List<String> command) throws IOException {
-        final ProcessBuilder builder = new ProcessBuilder().inheritIO();
-        builder.environment().put("TOTEMIC_FENCING_TOKEN", lock.token().toSortableString());
-        builder.environment().put(guard.mark(), "1");
-        final List<String> arguments = new ArrayList<>(command);
-        arguments.add(0, guard.directory().toString());
-        return tree.start(builder, Guard.GATE, arguments);
+    /** Empty if the lease has ended first. */
+    private synchronized Optional<Child> start(final HeldLock lock, final Supplier<Duration> lease) throws IOException {
+        final Caller holder = caller.with("TOTEMIC_FENCING_TOKEN", lock.token().toSortableString())
+                .with(guard.mark(), "1");
+        if (!guard.renew(lease, LOSS_GRACE)) {
+            return Optional.empty();
+        }
+        try {
+            child = tree.startGuarded(command, holder);
+        } catch (final IOException unstarted) {
+            if (guard.renew(lease, LOSS_GRACE)) {
+                throw unstarted;
+            }
+        }
+        return Optional.ofNullable(child);
     }
 
-    private boolean awaitEnd(final Process process, final Supplier<Duration> lease)
+    private boolean awaitEnd(final Child started, final Supplier<Duration> lease)
             throws IOException, InterruptedException {
         Deadline reaping = Deadline.after(REAP_INTERVAL);
         while (guard.renew(lease, LOSS_GRACE)) {
-            if (process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
+            if (Deadline.after(Duration.ofMillis(LOOK_MS)).await(started.status())) {
                 return true;
-            }
-            for (final String name : List.copyOf(signals)) {
-                signals.remove(name);
-                guard.signal(name, process.pid());
             }
             if (reaping.isOver()) {
                 tree.living();

@@ -4,17 +4,14 @@
  */
 package io.totemic.daemon.shell;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -64,19 +61,20 @@ final class ServerOptions {
             description = "How long others wait if this host fails; by default $TOTEMIC_SESSION_TIMEOUT, else 10s.")
     private Duration sessionTimeout;
 
-    /** Throws {@code IllegalArgumentException} if an argument of the command cannot be used. */
-    ClientBuilder builder(final CommandLine command) {
+    /**
+     * Throws {@code IllegalArgumentException} if an argument of the command cannot be used.
+     *
+     * @param passedOn the number of arguments at the end that belong to another program
+     */
+    ClientBuilder builder(final CommandLine command, final int passedOn) {
+        final List<String> words = command.getParseResult().originalArgs();
         // Otherwise the same name would mean one lock under cron and another one in a terminal.
-        if (command.getParseResult().originalArgs().stream().anyMatch(word -> word.contains("\uFFFD"))) {
+        if (words.stream().limit(words.size() - passedOn).anyMatch(word -> word.contains("\uFFFD"))) {
             throw new IllegalArgumentException("an argument is not text in this locale: set LC_ALL=C.UTF-8");
         }
         if (tokenFile == null) {
             throw new IllegalArgumentException("give --token-file, with a token from the nodes' --client-token-file");
         }
-        // The output belongs to the script, and cron would mail each warning. A failure has its own message.
-        ((LoggerContext) LoggerFactory.getILoggerFactory())
-                .getLogger(Logger.ROOT_LOGGER_NAME)
-                .setLevel(Level.OFF);
         final String[] urls = Stream.of(servers.split(","))
                 .map(server -> server.contains("://") ? server : "http://" + server.strip())
                 .toArray(String[]::new);

@@ -20,29 +20,30 @@ import java.util.function.Supplier;
  */
 public record Guard(Process process, Path directory, String mark) {
 
-    /**
-     * Starts the command. This notes the process group and then looks for the directory, and the guard removes the
-     * directory and then reads the note. So either the guard finds the command, or the command never starts.
-     */
-    public static final String GATE = "echo $$ >\"$1/group\" && [ -d \"$1\" ] && shift && exec \"$@\"";
+    private static final String GATE = "gate";
 
     /** Processes that have left the group are found by the mark in their environment. */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
-            exec 3<>"$1/group"
             limit=()
             while read -r "${limit[@]}" word number || { ended=$?; false; }; do
                 case $word in
-                    group) guarded=$number; continue ;;
+                    group) guarded=$number ;;
                     until) deadline=$number ;;
-                    *) kill -s "$word" -- "-$number" || kill -s "$word" "$number" ;;
                 esac
+                [ -n "$deadline" ] || continue
                 read -r now _ </proc/uptime
                 ((left = deadline - 10#${now/./}, left = left < 1 ? 1 : left))
                 limit=(-t "$((left / 100)).$((left / 10 % 10))$((left % 10))")
             done
             rm -rf "$1"
-            { [ -n "$guarded" ] || read -r guarded <&3; } && kill -s KILL -- "-$guarded"
+            if [ "$guarded" = unknown ]; then
+                for id in $(find /proc/[0-9]*/fd -lname "*/${1##*/}/gate*" | cut -d/ -f3); do
+                    kill -s KILL -- "-$id" "$id"
+                done
+            elif [ -n "$guarded" ]; then
+                kill -s KILL -- "-$guarded"
+            fi
             for _ in {1..100}; do
                 marked=$(printf '%s\\n' /proc/[0-9]*/environ | xargs grep -lsF "$2=")
                 [ -n "$marked" ] || break
@@ -58,6 +59,7 @@ public record Guard(Process process, Path directory, String mark) {
     /** Starts a guard that has no deadline yet. It also kills each process that has {@link #mark} as a variable. */
     public static Guard start(final String command) throws IOException {
         final Path directory = Files.createTempDirectory("totemic-" + command + "-");
+        Files.createFile(directory.resolve(GATE));
         final String mark = "UNDER_TOTEMIC_LOCK_" + UUID.randomUUID().toString().replace("-", "");
         // In a session of its own, so that Ctrl-Z does not reach it.
         final ProcessBuilder builder = new ProcessBuilder(
@@ -77,16 +79,20 @@ public record Guard(Process process, Path directory, String mark) {
         return !left.isZero() && say("until " + (now + left.plus(grace).toMillis() / TICK_MS));
     }
 
-    /** Names the process group of a command that has not passed the {@link #GATE}; empty when that has ended. */
+    /**
+     * Returns the file that a command must open before it begins. The guard removes the file, and then looks for those
+     * who have it open. So either the guard finds the command, or the command never begins.
+     */
+    Path openGate() throws IOException {
+        protect("unknown");
+        return directory.resolve(GATE);
+    }
+
+    /** Names the process group of the command; empty when that has ended. */
     void protect(final String group) throws IOException {
         if (!say("group " + group)) {
             throw new IOException("the guard of the command has ended");
         }
-    }
-
-    /** Has a signal sent to a process group, which Java cannot do. */
-    public void signal(final String name, final long group) {
-        say(name + " " + group);
     }
 
     private boolean say(final String line) {

@@ -8,6 +8,7 @@ import io.totemic.ipc.linux.Orphans;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The processes of the command and its probe: all descendants of this process, except the guard. Processes that leave
@@ -15,47 +16,45 @@ import java.util.List;
  */
 public final class ProcessTree {
 
-    private final Process guard;
+    private final Guard guard;
 
-    /** Started by the JVM, which fetches their exit status itself. */
-    private final List<Process> started = new ArrayList<>();
+    /** Each of these fetches its exit status itself. */
+    private final List<Child> started = new ArrayList<>();
 
-    public ProcessTree(final Process guard) {
+    public ProcessTree(final Guard guard) {
         this.guard = guard;
         Orphans.adopt();
     }
 
-    /** Starts a process in a group and session of its own, which the guard knows before {@code command} runs. */
-    Process startGuarded(final Guard by, final ProcessBuilder builder, final List<String> command) throws IOException {
-        final Process process = start(builder, "read -r go && exec \"$@\" </dev/null", command);
-        by.protect(Long.toString(process.pid()));
-        process.getOutputStream().write('\n');
-        process.getOutputStream().close();
-        return process;
+    /** Starts the command so that the guard can find it at any moment. Fails if the guard has acted or ended. */
+    public Child startGuarded(final List<byte[]> command, final Caller caller) throws IOException {
+        final Child child = add(Child.start(command, caller, Optional.of(guard.openGate())));
+        guard.protect(Integer.toString(child.pid()));
+        return child;
     }
 
-    /** Starts a process that runs a script of sh. */
-    public Process start(final ProcessBuilder builder, final String script, final List<String> arguments)
-            throws IOException {
-        final List<String> line = new ArrayList<>(List.of("setsid", "sh", "-c", script, "totemic"));
-        line.addAll(arguments);
-        final Process process = builder.command(line).start();
-        started.add(process);
-        return process;
+    /** Starts a script of sh. */
+    Child startScript(final String script, final Caller caller) throws IOException {
+        return add(Child.start(Caller.encode(List.of("sh", "-c", script, "totemic")), caller, Optional.empty()));
+    }
+
+    private Child add(final Child child) {
+        started.add(child);
+        return child;
     }
 
     /** The processes that have not ended. Removes those that have from the process table. */
     public List<ProcessHandle> living() {
-        started.removeIf(process -> !process.isAlive());
+        started.removeIf(child -> child.status().isDone());
         return ProcessHandle.current()
                 .descendants()
-                .filter(handle -> handle.pid() != guard.pid())
+                .filter(handle -> handle.pid() != guard.process().pid())
                 .filter(handle -> isStarted(handle) || !Orphans.reap(handle.pid()))
                 .toList();
     }
 
     private boolean isStarted(final ProcessHandle handle) {
-        return started.stream().anyMatch(process -> process.pid() == handle.pid());
+        return started.stream().anyMatch(child -> child.pid() == handle.pid());
     }
 
     /** Sends SIGTERM to all. */

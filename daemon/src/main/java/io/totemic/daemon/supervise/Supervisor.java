@@ -9,14 +9,15 @@ import io.totemic.protocol.Effects;
 import io.totemic.supervision.core.Supervision;
 import io.totemic.supervision.core.SupervisionEffect;
 import io.totemic.supervision.core.SupervisionSettings;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -32,6 +33,10 @@ final class Supervisor {
     /** The same while it runs. Only orphans that it has left are found then. */
     private static final long RUNNING_LOOK_NS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The other signals end the supervisor. */
+    private static final Set<PassedSignal> PASSED =
+            EnumSet.complementOf(EnumSet.of(PassedSignal.HUP, PassedSignal.INT, PassedSignal.TERM));
+
     private final List<String> command;
     private final String probeScript;
     private final QuorumClient node;
@@ -46,7 +51,8 @@ final class Supervisor {
     private ProcessTree tree;
     private Guard guard;
     private Path heartbeats;
-    private Process run;
+    private Caller caller;
+    private Child run;
     private boolean hasRunEnded;
     private long lookAtNs = Supervision.NEVER_NS;
     private Integer status;
@@ -92,15 +98,21 @@ final class Supervisor {
         return end.join();
     }
 
+    private void pass(final PassedSignal signal) {
+        news.add(() -> Optional.ofNullable(run).ifPresent(child -> child.pass(signal)));
+    }
+
     private long nowNs() {
         return System.nanoTime() - originNs;
     }
 
     private void supervise(final Path directory) throws IOException, InterruptedException {
+        caller = Caller.read().withoutInput();
         if (settings.heartbeatNs() > 0) {
             heartbeats = HeartbeatPipe.open(directory, () -> news.add(() -> core.onHeartbeat(nowNs())));
         }
-        tree = new ProcessTree(guard.process());
+        PASSED.forEach(signal -> signal.watch(caller, this::pass));
+        tree = new ProcessTree(guard);
         try {
             advance();
             while (status == null) {
@@ -172,13 +184,9 @@ final class Supervisor {
     }
 
     private void start() throws IOException {
-        final ProcessBuilder builder = new ProcessBuilder()
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        if (heartbeats != null) {
-            builder.environment().put(HeartbeatPipe.VARIABLE, heartbeats.toString());
-        }
-        final Process started = tree.startGuarded(guard, builder, command);
+        final Child started = tree.startGuarded(
+                Caller.bytesOf(command),
+                heartbeats == null ? caller : caller.with(HeartbeatPipe.VARIABLE, heartbeats.toString()));
         run = started;
         hasRunEnded = false;
         lookAtNs = nowNs() + RUNNING_LOOK_NS;
@@ -190,21 +198,16 @@ final class Supervisor {
     }
 
     private void probe() throws IOException {
-        final Process ofRun = run;
-        final ProcessBuilder builder = new ProcessBuilder()
-                .redirectInput(new File("/dev/null"))
-                .redirectOutput(ProcessBuilder.Redirect.INHERIT)
-                .redirectError(ProcessBuilder.Redirect.INHERIT);
-        whenEnded(tree.start(builder, probeScript, List.of()), exitValue -> {
+        final Child ofRun = run;
+        whenEnded(tree.startScript(probeScript, caller), exitValue -> {
             // The probe of an earlier run says nothing about this one.
-            if (run == ofRun) {
+            if (ofRun.equals(run)) {
                 core.onProbeEnded(exitValue, nowNs());
             }
         });
     }
 
-    private void whenEnded(final Process process, final IntConsumer then) {
-        final CompletionStage<Process> exit = process.onExit();
-        exit.thenAccept(ended -> news.add(() -> then.accept(ended.exitValue())));
+    private void whenEnded(final Child child, final IntConsumer then) {
+        final var unused = child.status().thenAccept(exitValue -> news.add(() -> then.accept(exitValue)));
     }
 }

@@ -7,22 +7,16 @@ package io.totemic.daemon.programs;
 import static io.totemic.waits.Waits.within;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,7 +157,7 @@ final class SignalsTest {
         Files.writeString(
                 config,
                 LoneNode.text(home.resolve("state"), LoneNode.freeUdpPort()) + "totemic {\ncorosync_clients: no\n}\n");
-        install();
+        Launcher.install(home);
         final Process node = start(
                 System.getProperty("java.home"),
                 List.of(
@@ -199,7 +193,7 @@ final class SignalsTest {
         Files.writeString(java, "#!/bin/bash\necho \"[$_JAVA_SR_SIGNUM$(trap -p USR2)]\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17\"\n");
-        install();
+        Launcher.install(home);
 
         for (final String command : new String[] {"lock", "supervise"}) {
             start(home.resolve("jdk").toString(), command).waitFor();
@@ -210,24 +204,8 @@ final class SignalsTest {
     }
 
     private Process launch(final String... arguments) throws IOException {
-        install();
+        Launcher.install(home);
         return start(System.getProperty("java.home"), arguments);
-    }
-
-    /** The jar of the daemon is not built yet, so one that only names the class path of the tests stands in for it. */
-    private void install() throws IOException {
-        Files.copy(Path.of("../totemic"), home.resolve("totemic"), StandardCopyOption.COPY_ATTRIBUTES);
-        final Manifest manifest = new Manifest();
-        final Attributes main = manifest.getMainAttributes();
-        main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        main.put(Attributes.Name.MAIN_CLASS, Daemon.class.getName());
-        main.putValue("Add-Opens", "java.base/jdk.internal.misc java.base/sun.nio.ch");
-        main.put(
-                Attributes.Name.CLASS_PATH,
-                Stream.of(ChildJvm.CLASS_PATH.split(":"))
-                        .map(entry -> Path.of(entry).toUri().toString())
-                        .collect(Collectors.joining(" ")));
-        new JarOutputStream(Files.newOutputStream(home.resolve("totemic.jar")), manifest).close();
     }
 
     private Process start(final String jdk, final String... arguments) throws IOException {

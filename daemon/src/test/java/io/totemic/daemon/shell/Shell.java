@@ -61,6 +61,11 @@ final class Shell implements AutoCloseable {
                 Daemon.class.getName()));
         line.addAll(List.of(words.split(" ")));
         line.addAll(List.of(more));
+        return start(line);
+    }
+
+    /** Starts any program with the variables by which clients find the keeper. */
+    Process start(final List<String> line) throws IOException {
         final ProcessBuilder builder = new ProcessBuilder(line).directory(directory.toFile());
         builder.environment()
                 .putAll(Map.of(

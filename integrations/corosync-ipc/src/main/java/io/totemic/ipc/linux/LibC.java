@@ -31,8 +31,6 @@ final class LibC {
     static final int MAP_SHARED = 1;
     static final int MSG_DONTWAIT = 0x40;
     static final int MSG_NOSIGNAL = 0x4000;
-    static final int PR_SET_CHILD_SUBREAPER = 36;
-    static final int WNOHANG = 1;
     static final int SIGINT = 2;
     static final long SIG_DFL = 0;
     static final int MCL_CURRENT_AND_FUTURE = 3;
@@ -98,11 +96,7 @@ final class LibC {
 
     static native String strerror(int errno);
 
-    static native int prctl(int option, long second, long third, long fourth, long fifth);
-
     static native long signal(int number, long handler);
-
-    static native int waitpid(int process, long status, int options);
 
     static native long getpwnam(String name);
 

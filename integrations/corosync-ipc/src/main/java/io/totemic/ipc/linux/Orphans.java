@@ -4,6 +4,8 @@
  */
 package io.totemic.ipc.linux;
 
+import com.sun.jna.Native;
+
 /** Processes whose parent has ended before them. */
 public final class Orphans {
 
@@ -14,8 +16,8 @@ public final class Orphans {
      * process. So no descendant can get away.
      */
     public static void adopt() {
-        if (LibC.prctl(LibC.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) {
-            throw new IllegalStateException("orphans cannot be adopted: error " + LibC.errno() + " of prctl");
+        if (ProcessCalls.prctl(ProcessCalls.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) {
+            throw new IllegalStateException("orphans cannot be adopted: error " + Native.getLastError() + " of prctl");
         }
     }
 
@@ -26,6 +28,6 @@ public final class Orphans {
      * @return whether it has ended
      */
     public static boolean reap(final long processId) {
-        return LibC.waitpid((int) processId, 0, LibC.WNOHANG) == processId;
+        return ProcessCalls.waitpid((int) processId, new int[1], ProcessCalls.WNOHANG) == processId;
     }
 }

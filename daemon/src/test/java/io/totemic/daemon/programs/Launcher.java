@@ -1,0 +1,37 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.programs;
+
+import io.totemic.daemon.Daemon;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The real launcher in a folder of its own. */
+public final class Launcher {
+    private Launcher() {}
+
+    /** The jar of the daemon is not built yet, so one that only names the class path of the tests stands in for it. */
+    public static Path install(final Path home) throws IOException {
+        final Manifest manifest = new Manifest();
+        final Attributes main = manifest.getMainAttributes();
+        main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        main.put(Attributes.Name.MAIN_CLASS, Daemon.class.getName());
+        main.putValue("Add-Opens", "java.base/jdk.internal.misc java.base/sun.nio.ch");
+        main.put(
+                Attributes.Name.CLASS_PATH,
+                Stream.of(ChildJvm.CLASS_PATH.split(":"))
+                        .map(entry -> Path.of(entry).toUri().toString())
+                        .collect(Collectors.joining(" ")));
+        new JarOutputStream(Files.newOutputStream(home.resolve("totemic.jar")), manifest).close();
+        return Files.copy(Path.of("../totemic"), home.resolve("totemic"), StandardCopyOption.COPY_ATTRIBUTES);
+    }
+}
