@@ -491,7 +491,8 @@ public final class ReplicaClient<S, C, R> {
                 later(Task.RESUME, PAUSE);
                 break;
             }
-            final Optional<Answer<R>> refusal = call.refusalOn(latest, isLate(next.getKey(), locks) ? LockScope.Standing.LOST : locks);
+            final Optional<Answer<R>> refusal =
+                    call.refusalOn(latest, isLate(next.getKey(), locks) ? LockScope.Standing.LOST : locks);
             if (refusal.isPresent()) {
                 unsendable.put(next.getKey(), refusal.get());
                 continue;

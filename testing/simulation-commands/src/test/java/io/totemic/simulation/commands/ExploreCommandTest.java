@@ -99,7 +99,9 @@ final class ExploreCommandTest {
         exploration.printSummary();
 
         assertThat(exploration.hasFailures()).isTrue();
-        assertThat(printed.toString()).contains("Durability: lost", "planted", "4 seeds, 4 failed").doesNotContain("A second run");
+        assertThat(printed.toString())
+                .contains("Durability: lost", "planted", "4 seeds, 4 failed")
+                .doesNotContain("A second run");
         for (final Scripted subject : List.of(wrong, broken)) {
             assertThat(subject.seeds).hasSize(2).allMatch(seed -> printed.toString()
                     .contains(subject.replayCommand(seed)));
@@ -150,7 +152,8 @@ final class ExploreCommandTest {
 
     @Test
     void shouldSaySoIfAFailureDoesNotRecur() {
-        final Iterator<List<String>> results = List.of(List.of("Durability: lost"), List.<String>of()).iterator();
+        final Iterator<List<String>> results =
+                List.of(List.of("Durability: lost"), List.<String>of()).iterator();
         final Exploration exploration = exploration(Map.of(new Scripted("erratic", 1, results::next), 1), 2);
 
         ExploreCommand.work(exploration);

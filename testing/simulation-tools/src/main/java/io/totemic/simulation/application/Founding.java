@@ -71,7 +71,11 @@ final class Founding implements Episode {
     private static void checkCensus(final Stage stage, final NodeId node) {
         stage.findings()
                 .check(
-                        NodeServices.of(stage.totemic(node)).resources().lives().census().isPresent(),
+                        NodeServices.of(stage.totemic(node))
+                                .resources()
+                                .lives()
+                                .census()
+                                .isPresent(),
                         () -> "Progress: node " + node + " has taken no census, although all nodes are on its ring");
     }
 

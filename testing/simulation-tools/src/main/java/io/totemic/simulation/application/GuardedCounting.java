@@ -88,7 +88,9 @@ final class GuardedCounting implements Workload {
 
     @Override
     public boolean isHeldBy(final Instance instance) {
-        return holders.stream().anyMatch(holder -> holder.instance().equals(instance) && holder.token().isPresent());
+        return holders.stream()
+                .anyMatch(holder ->
+                        holder.instance().equals(instance) && holder.token().isPresent());
     }
 
     @Override

@@ -41,7 +41,6 @@ final class Holder implements Workload.Worker {
     /** A turn whose guard was gone when it was to write. */
     private Optional<Turn> paused = Optional.empty();
 
-
     private boolean isReading;
     private boolean isWriting;
     private boolean isLate;

@@ -108,6 +108,7 @@ public final class SessionsScenario extends Scenario {
         final List<NodeProcess> commands = List.of(startLocked(servers), startLocked(List.of(BALANCER)));
         final List<NodeProcess> occupants = List.of(startOccupants(servers), startOccupants(List.of(BALANCER)));
 
+        final Rivals rivals = startRivals(servers);
         Thread.sleep(CALM.toMillis());
         watcher.ask("MEASURE", "BYTES");
         final long beganNs = System.nanoTime();
@@ -144,6 +145,8 @@ public final class SessionsScenario extends Scenario {
                         commands.stream()
                                 .flatMap(command -> command.log().stream())
                                 .toList());
+        rivals.stop();
+        rivals.check(report());
         checkOccupants(occupants);
     }
 
@@ -218,7 +221,11 @@ public final class SessionsScenario extends Scenario {
     }
 
     private NodeProcess start(final List<String> program) {
-        final List<String> command = new ArrayList<>(hosts.in(CLIENTS_HOST));
+        return start(CLIENTS_HOST, program);
+    }
+
+    private NodeProcess start(final int host, final List<String> program) {
+        final List<String> command = new ArrayList<>(hosts.in(host));
         command.addAll(program);
         others.add(new NodeProcess(FIRST_PROCESS + others.size(), command, ring.directory()));
         return others.get(others.size() - 1);
@@ -236,6 +243,17 @@ public final class SessionsScenario extends Scenario {
         process.send("START " + clients / 2);
         process.await("SETTLED", clients / 2 - 1);
         return process;
+    }
+
+    private Rivals startRivals(final List<String> servers) throws InterruptedException {
+        final Rivals rivals = new Rivals(
+                startJava(Rival.class, servers),
+                List.of(
+                        start(Rivals.pythonCommand("direct", servers)),
+                        start(Rivals.pythonCommand("balanced", List.of(BALANCER))),
+                        start(1, Rivals.pythonCommand(Rivals.CUT, servers))));
+        rivals.awaitStart();
+        return rivals;
     }
 
     private NodeProcess startLocked(final List<String> servers) throws InterruptedException {

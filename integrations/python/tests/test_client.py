@@ -1,0 +1,188 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Needs a keeper in TOTEMIC_SERVERS and TOTEMIC_TOKEN_FILE, as `./totemic demo --keepers` prints them."""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+import os
+import queue
+import socket
+import threading
+import time
+import unittest
+import urllib.parse
+import uuid
+from collections.abc import Callable
+from decimal import Decimal
+
+import totemic
+
+logging.getLogger("totemic").setLevel(logging.CRITICAL)
+
+
+class Relay:
+    """Passes connections on to the keeper, and can lose what either side sends."""
+
+    def __init__(self) -> None:
+        url = urllib.parse.urlsplit(os.environ["TOTEMIC_SERVERS"].split(",")[0])
+        self._keeper = (url.hostname, url.port)
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.url = f"{url.scheme}://127.0.0.1:{self.listener.getsockname()[1]}"
+        self.is_cut = False
+        self.loses_once: bytes | None = None
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def _accept(self) -> None:
+        with contextlib.suppress(OSError):
+            while True:
+                ends = (self.listener.accept()[0], socket.create_connection(self._keeper))
+                for pair in (ends, ends[::-1]):
+                    threading.Thread(target=self._copy, args=pair, daemon=True).start()
+
+    def _copy(self, source: socket.socket, sink: socket.socket) -> None:
+        with contextlib.suppress(OSError), source:
+            while data := source.recv(65536):
+                if self.loses_once and self.loses_once in data:
+                    self.loses_once = None
+                    break
+                if not self.is_cut:
+                    sink.sendall(data)
+            sink.shutdown(socket.SHUT_RDWR)
+
+
+class ClientTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.name = uuid.uuid4().hex
+        self.relay = Relay()
+        self.addCleanup(self.relay.listener.close)
+        self.client = totemic.Client(self.relay.url, name="one", session_timeout=6)
+        self.addCleanup(self.client.close)
+        self.other = totemic.Client(name="other")
+        self.addCleanup(self.other.close)
+
+    def until(self, condition: Callable[[], object]) -> None:
+        deadline = time.monotonic() + 30
+        while not condition():
+            self.assertLess(time.monotonic(), deadline)
+            time.sleep(0.02)
+
+    def test_values_come_back_as_they_were(self) -> None:
+        values = ["ü", True, 2**63 - 1, 2**63, b"\x01\x18\x05", uuid.uuid4(), 2.0, 1e-7, Decimal("19.90")]
+        values += [list(values), {"$uuid": None, "digest": bytes(16)}, totemic.Int32(7), totemic.Stored(b"\x09")]
+        entries = self.client.map(self.name)
+        for value in values:
+            entries.put("key", value)
+            self.assertEqual(repr(entries.get("key")), repr(value))
+        for unfit in [(1, 2), {1: 2}, {1}, Decimal("NaN")]:
+            self.assertRaises(TypeError, entries.put, "key", unfit)
+
+    def test_conditions(self) -> None:
+        entries = self.client.map(self.name)
+        entries.replace("key", None, 1)
+        first = entries.entry("key")
+        entries.replace("key", first, 2)
+        for stale in (None, first):
+            with self.assertRaises(totemic.ConditionError) as unmet:
+                entries.replace("key", stale, 3)
+            self.assertEqual(unmet.exception.current, entries.entry("key"))
+        self.assertEqual([entries.remove("key"), entries.remove("key")], [True, False])
+
+    def test_a_write_whose_answer_is_lost_is_made_once(self) -> None:
+        entries = self.client.map(self.name)
+        self.relay.loses_once = b'"written"'
+        version = entries.replace("key", None, 1)
+        self.assertIsNone(self.relay.loses_once)
+        self.assertEqual(entries.entry("key"), totemic.Entry(1, version))
+
+    def test_a_large_map_is_read_whole(self) -> None:
+        entries = self.client.map(self.name)
+        for key in range(5):
+            entries.put(key, "x" * 200_000)
+        self.assertEqual([key for key, _ in entries.items()], list(range(5)))
+
+    def test_a_lock_passes_on_with_a_greater_token(self) -> None:
+        with self.client.lock(self.name) as first:
+            self.assertRaises(totemic.BusyError, self.other.lock, self.name, timeout=0)
+            self.assertRaises(RuntimeError, self.client.lock, self.name)
+        self.assertFalse(first.is_held)
+        with self.other.lock(self.name, timeout=5) as second:
+            self.assertGreater(second.token, first.token)
+            self.other.map(self.name).guard(second)
+            self.assertRaises(totemic.LockLostError, self.client.map(self.name).put, "key", 1, fence=first)
+
+    def test_a_lost_release_is_repeated(self) -> None:
+        with self.client.lock(self.name):
+            self.relay.loses_once = b"/client/release"
+        self.other.lock(self.name, timeout=5).release()
+        self.assertIsNone(self.relay.loses_once)
+
+    def test_a_stall_costs_nothing(self) -> None:
+        started: queue.Queue[totemic.Job] = queue.Queue()
+        may_end = threading.Event()
+        jobs = self.client.queue(self.name)
+        entries = self.client.map(self.name)
+        entries.put("here", 1, ephemeral=True)
+        jobs.put("long")
+        consumer = jobs.consume(lambda job: (started.put(job), may_end.wait()))
+        with consumer, self.client.lock(self.name) as lock, entries.watch() as watch:
+            job = started.get(timeout=30)
+            self.assertIsNotNone(watch.poll(30))
+            self.relay.is_cut = True
+            version = self.other.map(self.name).put("missed", 2)
+            time.sleep(2)
+            self.relay.is_cut = False
+            self.assertEqual(watch.poll(30), ("missed", totemic.Entry(2, version)))
+            self.until(lambda: lock.remaining > 3)
+            self.assertEqual((entries.get("here"), job.is_lost), (1, False))
+            may_end.set()
+        self.assertTrue(started.empty())
+
+    def test_a_holder_that_is_cut_off_stops_before_its_successor_begins(self) -> None:
+        entries = self.client.map(self.name)
+        entries.put("here", 1, ephemeral=True)
+        with self.assertRaises(totemic.LockLostError), self.client.lock(self.name) as lock:
+            self.relay.is_cut = True
+            with self.other.lock(self.name, timeout=30):
+                self.assertFalse(lock.is_held)
+            self.relay.is_cut = False
+            self.assertRaises(totemic.LockLostError, entries.put, "late", 1)
+        self.until(lambda: not entries.items())
+        self.client.lock(self.name, timeout=5).release()
+
+    def test_the_leader_is_known_by_its_value(self) -> None:
+        with self.client.election(self.name, value="10.0.0.7") as lead:
+            self.until(lambda: self.other.leader_of(self.name) == totemic.Leader("one", lead.token, "10.0.0.7"))
+            self.assertRaises(totemic.BusyError, self.other.election, self.name, timeout=0.1)
+        self.other.election(self.name, timeout=5).release()
+
+    def test_a_watch_shows_entries_changes_and_removals(self) -> None:
+        entries = self.other.map(self.name)
+        version = entries.put("web/1", 1)
+        with self.client.map(self.name).watch("web/") as watch:
+            self.assertEqual(next(iter(watch)), ("web/1", totemic.Entry(1, version)))
+            entries.put("db/1", 1)
+            entries.remove("web/1")
+            self.assertEqual(watch.poll(30), ("web/1", None))
+            self.assertIsNone(watch.poll(0.1))
+        self.assertEqual(list(watch), [])
+
+    def test_a_failed_job_is_tried_again(self) -> None:
+        attempts: list[tuple[str, int]] = []
+
+        def handle(job: totemic.Job) -> None:
+            attempts.append((job.value, job.attempt))
+            if job.attempt == 1:
+                raise totemic.RejectJobError() if job.value == "bad" else OSError("try again")
+
+        jobs = self.client.queue(self.name)
+        self.assertEqual([jobs.put("bad", id="a"), jobs.put("bad", id="a"), jobs.put("flaky")], [True, False, True])
+        with jobs.consume(handle):
+            self.until(lambda: ("flaky", 2) in attempts)
+        self.assertEqual(attempts, [("bad", 1), ("flaky", 1), ("flaky", 2)])
+
+    def test_a_wrong_token_is_refused_at_once(self) -> None:
+        with self.assertRaisesRegex(totemic.NotDoneError, "401"):
+            totemic.Client(token="not-the-right-token", timeout=600)
+        self.assertRaisesRegex(ValueError, "https", totemic.Client, "http://keeper-1:7626")
