@@ -68,6 +68,14 @@ public final class GeneratedCalls {
         }
     }
 
+    /** A new election grants nothing for some seconds, and each call waits for up to five. */
+    private void lead(final String session) throws Exception {
+        JsonNode lock;
+        do {
+            lock = call("acquire", "{'session':'" + session + "','id':2,'election':'reporter'}");
+        } while (lock.get("state").asText().equals("WAITING"));
+    }
+
     private int makeEachCall(final JsonNode document) throws Exception {
         String session = "";
         String resumable = call("open-session", "{'timeoutMs':60000}").get("session").asText();
@@ -78,7 +86,7 @@ public final class GeneratedCalls {
             }
             final String name = path.getKey().substring("/client/".length());
             if (name.equals("publish-value")) {
-                call("acquire", "{'session':'" + session + "','id':2,'election':'reporter'}");
+                lead(session);
             }
             final JsonNode example = path.getValue().at("/post/requestBody/content/application~1json/example");
             final JsonNode answer =

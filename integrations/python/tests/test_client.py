@@ -27,7 +27,7 @@ class Relay:
 
     def __init__(self) -> None:
         url = urllib.parse.urlsplit(os.environ["TOTEMIC_SERVERS"].split(",")[0])
-        self._keeper = (url.hostname, url.port)
+        self._keeper = (url.hostname, url.port or 80)
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.url = f"{url.scheme}://127.0.0.1:{self.listener.getsockname()[1]}"
         self.is_cut = False
@@ -125,8 +125,12 @@ class ClientTest(unittest.TestCase):
         entries = self.client.map(self.name)
         entries.put("here", 1, ephemeral=True)
         jobs.put("long")
-        consumer = jobs.consume(lambda job: (started.put(job), may_end.wait()))
-        with consumer, self.client.lock(self.name) as lock, entries.watch() as watch:
+
+        def handle(job: totemic.Job) -> None:
+            started.put(job)
+            may_end.wait(60)
+
+        with jobs.consume(handle), self.client.lock(self.name) as lock, entries.watch() as watch:
             job = started.get(timeout=30)
             self.assertIsNotNone(watch.poll(30))
             self.relay.is_cut = True

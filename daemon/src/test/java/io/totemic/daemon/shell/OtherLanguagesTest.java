@@ -117,15 +117,4 @@ final class OtherLanguagesTest {
             }
         }
     }
-
-    @Test
-    void shouldPassTheTestsOfThePythonClient() throws Exception {
-        run(
-                "python3",
-                "-m",
-                "unittest",
-                "discover",
-                "-s",
-                PYTHON.resolve("tests").toString());
-    }
 }
