@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import contextlib
+import http
 import logging
 import os
 import queue
@@ -75,7 +76,7 @@ class ClientTest(unittest.TestCase):
         for value in values:
             entries.put("key", value)
             self.assertEqual(repr(entries.get("key")), repr(value))
-        for unfit in [(1, 2), {1: 2}, {1}, Decimal("NaN")]:
+        for unfit in [(1, 2), {1: 2}, {1}, Decimal("NaN"), http.HTTPStatus.OK]:
             self.assertRaises(TypeError, entries.put, "key", unfit)
 
     def test_conditions(self) -> None:
@@ -157,7 +158,7 @@ class ClientTest(unittest.TestCase):
 
     def test_the_leader_is_known_by_its_value(self) -> None:
         with self.client.election(self.name, value="10.0.0.7") as lead:
-            self.until(lambda: self.other.leader_of(self.name) == totemic.Leader("one", lead.token, "10.0.0.7"))
+            self.assertEqual(self.other.leader_of(self.name), totemic.Leader("one", lead.token, "10.0.0.7"))
             self.assertRaises(totemic.BusyError, self.other.election, self.name, timeout=0.1)
         self.other.election(self.name, timeout=5).release()
 
@@ -185,6 +186,49 @@ class ClientTest(unittest.TestCase):
         with jobs.consume(handle):
             self.until(lambda: ("flaky", 2) in attempts)
         self.assertEqual(attempts, [("bad", 1), ("flaky", 1), ("flaky", 2)])
+
+    def test_a_handler_that_has_not_run_does_not_end_its_job(self) -> None:
+        attempts: list[int] = []
+
+        async def handle(job: totemic.Job) -> None:
+            pass
+
+        def postpone(job: totemic.Job) -> object:
+            attempts.append(job.attempt)
+            return (step for step in "work")
+
+        jobs = self.client.queue(self.name)
+        jobs.put("job")
+        self.assertRaises(TypeError, jobs.consume, handle)
+        with jobs.consume(postpone):
+            self.until(lambda: 2 in attempts)
+
+    def test_a_handler_may_close_its_consumer(self) -> None:
+        jobs = self.client.queue(self.name)
+        closed = threading.Event()
+
+        def handle(job: totemic.Job) -> None:
+            consumer.close()
+            closed.set()
+
+        with jobs.consume(handle) as consumer:
+            jobs.put("only", id="a")
+            self.assertTrue(closed.wait(30))
+        self.assertTrue(jobs.put("again", id="a"))
+
+    def test_the_child_of_a_fork_leaves_the_lock_to_its_parent(self) -> None:
+        with self.client.lock(self.name) as lock:
+            child = os.fork()
+            if child == 0:
+                try:
+                    lock.release()
+                    self.client.close()
+                    self.assertRaises(RuntimeError, self.client.map(self.name).get, "key")
+                    os._exit(int(lock.is_held))
+                finally:
+                    os._exit(2)
+            self.assertEqual(os.waitpid(child, 0)[1], 0)
+            self.assertRaises(totemic.BusyError, self.other.lock, self.name, timeout=0)
 
     def test_a_wrong_token_is_refused_at_once(self) -> None:
         with self.assertRaisesRegex(totemic.NotDoneError, "401"):

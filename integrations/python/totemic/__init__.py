@@ -14,7 +14,9 @@ from __future__ import annotations
 
 import base64
 import contextlib
+import enum
 import http.client
+import inspect
 import ipaddress
 import itertools
 import json
@@ -47,6 +49,7 @@ _OVERDUE = 1.0
 _CALL_MAX = 5.0
 _IDLE_CONNECTIONS_MAX = 8
 _NO_VERSION = "0" * 32
+_NOT_RUN = "a handler must do its work before it returns: for a coroutine, use lambda job: asyncio.run(handle(job))"
 _PASSING = ("UNKNOWN", "NOT_READY", "NOT_QUORATE", "FORGOTTEN")
 
 
@@ -126,7 +129,7 @@ class Stored:
 def _to_wire(value: object) -> object:
     if value is None:
         raise ValueError("a key or value must not be None")
-    if isinstance(value, (JsonInteger, JsonString)):
+    if isinstance(value, (JsonInteger, JsonString, enum.Enum)):
         return {"typed": _mark(value)}
     if isinstance(value, (bool, str)):
         return value
@@ -144,7 +147,7 @@ def _to_wire(value: object) -> object:
 
 
 def _mark(value: object) -> object:
-    if value is None or isinstance(value, (bool, str, int)):
+    if value is None or (isinstance(value, (bool, str, int)) and not isinstance(value, enum.Enum)):
         return value
     if isinstance(value, float):
         return {"$double": json.dumps(value)}
@@ -433,6 +436,15 @@ class _Attachment:
         self._obstacles: dict[str, str] = {}
         self._looked = _now()
         self._releasing = threading.Lock()
+        self._process = os.getpid()
+
+    def is_inherited(self) -> bool:
+        """The child of a fork has copies of all objects, but the locks and the connections belong to its parent."""
+        return os.getpid() != self._process
+
+    def check_process(self) -> None:
+        if self.is_inherited():
+            raise RuntimeError("this client belongs to the parent process: make a new one after a fork")
 
     def trouble(self) -> str:
         return "; ".join(["no server serves this client", *list(self._obstacles.values())])
@@ -597,6 +609,7 @@ class _Attachment:
         def is_over() -> bool:
             return self.is_closed or (session is not None and session.is_over)
 
+        self.check_process()
         tried = None
         while True:
             with self.changed:
@@ -668,7 +681,7 @@ class Lock:
     @property
     def remaining(self) -> float:
         """The seconds for which the lock is certainly held, even if no node is heard again."""
-        return 0.0 if self._is_lost else max(0.0, self._until - _now())
+        return 0.0 if self._is_lost or self._client._attachment.is_inherited() else max(0.0, self._until - _now())
 
     @property
     def is_held(self) -> bool:
@@ -683,6 +696,8 @@ class Lock:
     def release(self) -> None:
         """Lets the lock pass on. Stop using it first."""
         attachment = self._client._attachment
+        if attachment.is_inherited():
+            return
         with attachment.changed:
             self._is_lost = True
             self._client._held.discard(self)
@@ -695,6 +710,8 @@ class Lock:
         return self
 
     def __exit__(self, kind: object, error: object, trace: object) -> None:
+        if self._client._attachment.is_inherited():
+            return
         try:
             if error is None and "key" in self._wish and self in self._client._held:
                 self.check()
@@ -930,6 +947,7 @@ class Watch:
 
     def poll(self, timeout: float) -> tuple[Any, Entry | None] | None:
         """The next change, or None if none comes within so many seconds, or the watch is closed."""
+        self._attachment.check_process()
         deadline = _now() + timeout
         while not self._news and self._await_news(deadline):
             try:
@@ -944,6 +962,8 @@ class Watch:
         return self._news.popleft() if self._news else None
 
     def close(self) -> None:
+        if self._attachment.is_inherited():
+            return
         with self._attachment.changed:
             self._attachment.watches.pop(self._number, None)
             self._attachment.changed.notify_all()
@@ -1008,6 +1028,8 @@ class Queue(_State):
         """Runs up to `slots` jobs at once, each on a thread. A job is done when `handler` returns without an error."""
         if slots < 1:
             raise ValueError(f"slots is {slots}, must be at least 1")
+        if inspect.iscoroutinefunction(handler):
+            raise TypeError(_NOT_RUN)
         return Consumer(self, handler, slots, max_attempts)
 
 
@@ -1064,18 +1086,22 @@ class Consumer:
 
     def close(self, timeout: float = 30) -> None:
         """Takes no more jobs, and waits up to `timeout` seconds for the running ones. The rest are lost."""
+        if self._attachment.is_inherited():
+            return
         deadline = _now() + timeout
         with self._attachment.changed:
             self._is_closed = True
             enrolment = self._enrolment
             enrolment.fields["slots"] = 0
+        if threading.current_thread() in self._handlers:
+            # The job of this handler must end first.
+            _start("close", lambda: self.close(timeout))
+            return
         if not enrolment.is_over():
             with contextlib.suppress(NotDoneError):
                 self._attachment.ask("consume", enrolment.fields, min(deadline, _now() + _CALL_MAX), enrolment.session)
         with self._attachment.changed:
-            self._attachment.changed.wait_for(
-                lambda: not self._handlers - {threading.current_thread()}, max(0, deadline - _now())
-            )
+            self._attachment.changed.wait_for(lambda: not self._handlers, max(0, deadline - _now()))
         self._drop(enrolment)
 
     def __enter__(self) -> Consumer:
@@ -1172,7 +1198,9 @@ class Consumer:
 
     def _handle(self, job: Job) -> _Json:
         try:
-            self._handler(job)
+            result = self._handler(job)
+            if inspect.iscoroutine(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):
+                raise TypeError(_NOT_RUN)
         except Exception as failure:
             _LOG.exception("Job %s of queue %s has failed", job.id, self._queue.name)
             error = repr(failure).encode(errors="replace").decode()
@@ -1237,8 +1265,11 @@ class Client:
         lead = self._acquire({"election": name}, timeout)
         try:
             if value is not None:
-                fields = {"id": lead._number, "value": value}
-                self._attachment.ask("publish-value", fields, _now() + self._timeout, lead._session)
+                deadline = _now() + self._timeout
+                self._attachment.ask("publish-value", {"id": lead._number, "value": value}, deadline, lead._session)
+                # The node answers before the cluster has the value.
+                while lead.is_held and _now() < deadline and getattr(self.leader_of(name), "value", None) != value:
+                    time.sleep(_PAUSE / 5)
         except BaseException:
             lead.release()
             raise
@@ -1260,6 +1291,8 @@ class Client:
     def close(self) -> None:
         """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""
         attachment = self._attachment
+        if attachment.is_inherited():
+            return
         with attachment.changed:
             session, place = attachment.session, attachment.place
             states = list(session.states) if session else []
@@ -1306,10 +1339,12 @@ class Client:
             time.sleep(_PAUSE)
 
     def _locks_of_thread(self) -> list[Lock]:
+        self._attachment.check_process()
         with self._attachment.changed:
             return [lock for lock in self._held if lock._thread is threading.current_thread()]
 
     def _turn_of(self, state: str) -> threading.Lock:
+        self._attachment.check_process()
         with self._attachment.changed:
             return self._turns.setdefault(state, threading.Lock())
 

@@ -21,6 +21,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -92,7 +93,8 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
                         Mappers.of(FixedSettings.imposedOn(configured.get())).keys())));
         if (!isPrimitive) {
             // Now, so that the first call does not have to wait for them.
-            List.of(writer, forms).forEach(Supplier::get);
+            Objects.requireNonNull(writer.get());
+            Objects.requireNonNull(forms.get());
         }
     }
 

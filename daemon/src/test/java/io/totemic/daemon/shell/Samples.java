@@ -81,7 +81,9 @@ final class Samples {
     }
 
     private static final List<String> TEXTS = List.of("", "$uuid", "$$", "__proto__", "17", "\0\n\"\\", "grüß 😀");
-    private static final double[] ODD = {0.0, -0.0, 2.0, 1e21, 2e23, 4.9e-324, Double.NaN, Double.NEGATIVE_INFINITY};
+    private static final double[] ODD = {
+        0.0, -0.0, 2.0, 1e21, Double.parseDouble("2e23"), Double.MIN_VALUE, Double.NaN, Double.NEGATIVE_INFINITY
+    };
 
     private final Random random;
 
