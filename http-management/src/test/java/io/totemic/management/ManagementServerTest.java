@@ -214,6 +214,18 @@ final class ManagementServerTest {
     }
 
     @Test
+    void shouldNotSayThatANewStateServesWhileItWaitsForANode() throws Exception {
+        answer(cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1)), QUORATE));
+        try (ReplicaRegistry.Registration orders =
+                NodeResources.of(replicas).registry().register("orders", system.ignoreRef())) {
+            orders.status(true, "it is new");
+
+            assertThat(json(get("/cluster/status")).findValuesAsText("replica")).containsExactly("it is new");
+            assertThat(get("/ready").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
     void shouldAnswerUnknownPathsAndMethodsInJson() throws Exception {
         final HttpResponse<String> unknown = get("/nothing/here");
         assertThat(unknown.statusCode()).isEqualTo(404);

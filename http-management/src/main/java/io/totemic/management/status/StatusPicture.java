@@ -169,7 +169,9 @@ public final class StatusPicture {
     private List<StatusView.Group> groups() {
         final Map<String, String> replicas = new TreeMap<>();
         for (final Replicas.Status replica : sources.replicas()) {
-            replicas.put(replica.group(), replica.isServing() ? "serves" : replica.reason());
+            // A new state that waits for other nodes keeps its node ready, but takes no calls yet.
+            replicas.put(
+                    replica.group(), replica.isServing() && replica.reason().isEmpty() ? "serves" : replica.reason());
         }
         final List<StatusView.Group> groups = new ArrayList<>();
         sources.groups().forEach((name, joined) -> {
