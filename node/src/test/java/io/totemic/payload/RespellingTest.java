@@ -186,7 +186,6 @@ final class RespellingTest {
                 new Loss("the case of a text", Code.class, "{'text':'abc'}"),
                 new Loss("the order of a list", Sorted.class, "{'numbers':[2,1]}"),
                 new Loss("the case of the keys of a map", Headers.class, "{'byName':{'Host':1}}"),
-                new Loss("a fraction", Count.class, "{'number':1.5}"),
                 new Loss("null", Count.class, "{'number':null}"),
                 new Loss("leading zeros", Count.class, "{'number':'01'}"),
                 new Loss("the digits of a double", Weight.class, "{'number':0.50000001}"),
@@ -202,6 +201,13 @@ final class RespellingTest {
     @MethodSource("losses")
     void shouldRefuseAKeyThatLoses(final Loss loss) throws IOException {
         assertNoSpelling(new SerializedPayloads<>(system, loss.type()), plain(loss.content()));
+    }
+
+    @Test
+    void shouldRefuseAKeyWithAFractionForAWholeNumber() throws IOException {
+        final byte[] stored = plain("{'number':1.5}");
+
+        assertThatThrownBy(() -> codec(Count.class).respell(stored)).isInstanceOf(UnreadableMessageException.class);
     }
 
     @Test

@@ -195,10 +195,9 @@ final class SignalsTest {
         Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17\"\n");
         Launcher.install(home);
 
-        for (final String command : new String[] {"lock", "supervise"}) {
-            start(home.resolve("jdk").toString(), command).waitFor();
-            assertThat(output()).isEqualTo("[]\n");
-        }
+        // TransparencyTest has the commands whose programs inherit from the caller, and not from the JVM.
+        start(home.resolve("jdk").toString(), "notifyd").waitFor();
+        assertThat(output()).isEqualTo("[]\n");
         start(home.resolve("jdk").toString(), "node").waitFor();
         assertThat(output()).startsWith("[50");
     }

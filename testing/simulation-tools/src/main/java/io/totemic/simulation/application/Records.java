@@ -26,6 +26,9 @@ final class Records implements Workload {
     /** A node stays the sequencer as long as its calls are less than 250 ms apart. */
     private static final Duration BUSY_PAUSE = Duration.ofMillis(70);
 
+    /** Later long values are shortened again, or a long run would use up a small budget, and rightly be refused. */
+    private static final int WRITES_IN_HALF_A_BUDGET = 2_000;
+
     private final Stage stage;
     private final Places revisions;
     private final Outcomes writes;
@@ -51,11 +54,15 @@ final class Records implements Workload {
             if (pace.isDue(isBusy ? BUSY_PAUSE : stage.setup().pause())) {
                 final String key = writes.nextName();
                 final Place before = revisions.greatest();
+                final boolean isLong = stage.isDrawn(4);
                 instance.await(
-                        pace.count(map.put(key, stage.isDrawn(4) ? LONG_VALUE : "")),
+                        pace.count(map.put(key, isLong ? LONG_VALUE : "")),
                         revision -> {
                             revisions.onConfirmed(revision, key, before);
                             writes.onConfirmed(key);
+                            if (isLong && stage.setup().hasSmallBudget() && writes.calls() > WRITES_IN_HALF_A_BUDGET) {
+                                instance.await(map.put(key, ""), shortened -> {}, reason -> {});
+                            }
                         },
                         reason -> writes.onNotDone(key, reason));
             }
