@@ -12,6 +12,7 @@ import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.math.MathContext;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
@@ -94,11 +95,17 @@ final class JsonToCbor {
     private void copyFraction(final String text) throws IOException {
         final BigDecimal exact = new BigDecimal(textLike(NUMBER, "a number with an exponent of at most 9 digits"));
         final double near = Double.parseDouble(text);
-        if (Double.isFinite(near) && (isTyped ? shortest(near).compareTo(exact) == 0 : isReadAs(near, exact))) {
+        if (Double.isFinite(near) && (isTyped ? isPrintedAs(near, exact) : isReadAs(near, exact))) {
             out.writeNumber(near);
         } else {
             out.writeNumber(exact);
         }
+    }
+
+    /** Java prints at least two digits, and so has 4.9E-324 where other languages have 5e-324. */
+    private static boolean isPrintedAs(final double number, final BigDecimal exact) {
+        return shortest(number).compareTo(exact) == 0
+                || new BigDecimal(number).round(new MathContext(1)).compareTo(exact) == 0;
     }
 
     /** Before Java 19, {@code BigDecimal.valueOf} has other digits than the shortest ones for a few numbers. */
