@@ -11,7 +11,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 final class SimulatedSystemTest {
-    /** Seed 723764506669 failed only after another seed had left the actor of a census behind. */
+    /** Otherwise a seed could fail because of the seeds that have run before it, and pass its replay. */
     @Test
     void shouldFreeTheNameOfAnActorThatTheLastRunHasLeftBehind() {
         try (SimulatedSystem system = new SimulatedSystem()) {

@@ -166,7 +166,7 @@ public final class LockCommand implements Callable<Integer> {
         }
     }
 
-    /** Null for no limit. Who waited for a job with {@code --at-least} would run it a second time. */
+    /** Null for no limit. With {@code --at-least}, a host that waited for the lock would run the job again. */
     private Duration patience() {
         return isImmediate || (atLeast != null && timeout == null) ? Duration.ZERO : timeout;
     }
