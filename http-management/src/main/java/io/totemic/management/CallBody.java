@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -27,7 +28,7 @@ final class CallBody {
     /** Before that, it is in one buffer that doubles when it is full. */
     private static final int COPIES_WHILE_ARRIVING = 2;
 
-    private static final Duration WITHIN = Duration.ofSeconds(10);
+    static final Duration WITHIN = Duration.ofSeconds(10);
 
     /** What became of a body. */
     sealed interface Outcome {}
@@ -53,23 +54,25 @@ final class CallBody {
     }
 
     /** The refusal of a body that announces too many bytes. */
-    Optional<HttpResponse> refusalOf(final HttpEntity entity) {
-        return entity.getContentLengthOption().orElse(0) > mostBytes ? Optional.of(tooLarge()) : Optional.empty();
+    Optional<HttpResponse> refusalOf(final long announcedBytes) {
+        return announcedBytes > mostBytes ? Optional.of(tooLarge()) : Optional.empty();
     }
 
-    CompletionStage<Outcome> read(final HttpEntity entity, final ActorSystem<?> system) {
+    /** Passes the bytes of an entity on. Completes with null if they were whole, and otherwise with their failure. */
+    static CompletionStage<Throwable> read(
+            final HttpEntity entity, final Consumer<ByteString> receiver, final ActorSystem<?> system) {
         if (entity instanceof HttpEntity.Strict strict) {
-            add(strict.getData());
-            return CompletableFuture.completedFuture(outcome(null));
+            receiver.accept(strict.getData());
+            return CompletableFuture.completedFuture(null);
         }
         return entity.withSizeLimit(RequestBodies.DROPPED_MAX_BYTES)
                 .getDataBytes()
                 .completionTimeout(WITHIN)
-                .runForeach(this::add, system)
-                .handleAsync((done, failure) -> outcome(failure), Runnable::run);
+                .runForeach(receiver::accept, system)
+                .handleAsync((done, failure) -> failure, Runnable::run);
     }
 
-    private void add(final ByteString more) {
+    void add(final ByteString more) {
         length += more.size();
         if (kept != null && length <= mostBytes && account.tryTake((long) COPIES_WHILE_ARRIVING * more.size())) {
             kept.writeBytes(more.toArrayUnsafe());
@@ -79,7 +82,8 @@ final class CallBody {
         }
     }
 
-    private Outcome outcome(final Throwable failure) {
+    /** {@code failure} is null if the body has come to its end. */
+    Outcome outcome(final Throwable failure) {
         final ByteArrayOutputStream whole = kept;
         kept = null;
         if (failure != null) {
@@ -89,9 +93,7 @@ final class CallBody {
             return new Refused(tooLarge());
         }
         if (whole == null || !account.tryTake((COPIES - COPIES_WHILE_ARRIVING) * length)) {
-            budget.onRefused("the call of a client");
-            return new Refused(JsonAnswers.error(
-                    StatusCodes.TOO_MANY_REQUESTS, "the budget for clients has no room for this call"));
+            return new Refused(noRoom());
         }
         return new Whole(whole.toByteArray());
     }
@@ -99,6 +101,9 @@ final class CallBody {
     private HttpResponse refusalAfter(final Throwable failure) {
         if (length > mostBytes || RequestBodies.isTooLarge(failure)) {
             return tooLarge();
+        }
+        if (failure instanceof ParserRoom.NoRoomException) {
+            return noRoom();
         }
         return failure instanceof TimeoutException
                 ? JsonAnswers.error(
@@ -108,5 +113,10 @@ final class CallBody {
 
     private HttpResponse tooLarge() {
         return JsonAnswers.error(StatusCodes.CONTENT_TOO_LARGE, "the body must have at most " + mostBytes + " bytes");
+    }
+
+    private HttpResponse noRoom() {
+        budget.onRefused("the call of a client");
+        return JsonAnswers.error(StatusCodes.TOO_MANY_REQUESTS, "the budget for clients has no room for this call");
     }
 }

@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -47,8 +47,88 @@ final class ClientRoutes implements AutoCloseable {
     /** Heartbeats and other short calls are paid for with their connection. */
     private static final int PREPAID_BYTES = 8 * 1024;
 
-    /** Who has sent a request, and the room that its body takes. */
-    private record Caller(Rights rights, Supplier<String> address, Forms forms, ClientBudget.Account body) {}
+    /** The JSON of a longer call or answer would hold up the thread that serves all sockets. */
+    private static final int SHORT_BYTES = 16 * 1024;
+
+    /** A response with a strict body, and the room that it takes until it is sent. */
+    record Reply(HttpResponse response, ClientBudget.Account account) {}
+
+    /** A request whose head has come. For one thread at a time. */
+    final class Arrival {
+        private final HttpRequest request;
+        private final ConnectionRoom room;
+        private final String name;
+        private final Optional<Rights> rights;
+        private final Optional<Forms> forms;
+        private final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
+        private final CallBody body = new CallBody(budget, account);
+        private final Optional<HttpResponse> refusal;
+
+        private Arrival(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
+            this.request = request;
+            this.room = room;
+            name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
+            rights = credentials.rightsOf(request);
+            forms = formsOf(request);
+            refusal = denialOf(request, rights.isPresent())
+                    .or(() -> refusalOf(request, name))
+                    .or(() -> forms.isPresent()
+                            ? body.refusalOf(announcedBytes)
+                            : error(StatusCodes.BAD_REQUEST, "forms must be plain or typed"));
+        }
+
+        /** Takes the next bytes of the body. */
+        void add(final ByteString bytes) {
+            if (refusal.isEmpty()) {
+                body.add(bytes);
+            }
+        }
+
+        /**
+         * Makes the call, or refuses it.
+         *
+         * @param failure null if the body is whole
+         * @param forShort writes a short answer
+         */
+        CompletionStage<Reply> answer(final Throwable failure, final Executor forShort) {
+            if (refusal.isPresent()) {
+                return reply(refusal.get());
+            }
+            final CallBody.Outcome outcome = body.outcome(failure);
+            if (outcome instanceof CallBody.Whole whole) {
+                return CompletableFuture.completedFuture(whole.bytes())
+                        .thenComposeAsync(
+                                bytes -> make(bytes, forShort), executorFor(whole.bytes().length, Runnable::run))
+                        .whenComplete((reply, fault) -> account.close());
+            }
+            account.close();
+            return reply(((CallBody.Refused) outcome).response());
+        }
+
+        private CompletionStage<Reply> make(final byte[] json, final Executor forShort) {
+            final boolean isBatch = name.equals(BATCH);
+            final List<Call> calls;
+            try {
+                calls = isBatch ? Gateway.CALLS.decodeCalls(json) : List.of(Gateway.CALLS.decodeCall(name, json));
+            } catch (final IOException invalid) {
+                return reply(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
+            }
+            if (!room.tryToServe(calls.size() == 1 && keepsSession(calls.get(0)))) {
+                return reply(JsonAnswers.error(
+                        StatusCodes.TOO_MANY_REQUESTS,
+                        "the node has too many calls under way for its budget (totemic.clients.budget)"));
+            }
+            if (calls.stream().allMatch(ClientRoutes::waitsForNews)) {
+                account.close();
+            }
+            return gateway.orElseThrow()
+                    .call(calls, rights.orElseThrow(), () -> addressOf(request))
+                    .thenCompose(answers -> CompletableFuture.supplyAsync(
+                            () -> respond(answers, isBatch, forms.orElseThrow()),
+                            executorFor(
+                                    answers.stream().mapToLong(Answer::contentBytes).sum(), forShort)));
+        }
+    }
 
     private final ActorSystem<?> system;
     private final Optional<Gateway> gateway;
@@ -86,26 +166,33 @@ final class ClientRoutes implements AutoCloseable {
         return path.startsWith("//") ? path.substring(1) : path;
     }
 
+    /** Begins a request that is on its way. Whoever reads its body must end with {@link Arrival#answer}. */
+    Arrival onHead(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
+        final Arrival arrival = new Arrival(request, announcedBytes, room);
+        arrival.rights.ifPresent(any -> room.onToken());
+        return arrival;
+    }
+
+    /** Answers a request that Pekko has read. */
     CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
-        final String name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
-        final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
-        final Optional<Rights> rights = credentials.rightsOf(request);
-        final CallBody body = new CallBody(budget, account);
-        final Optional<Forms> forms = formsOf(request);
-        final Optional<HttpResponse> refusal = denialOf(request, rights.isPresent())
-                .or(() -> refusalOf(request, name))
-                .or(() -> forms.isPresent()
-                        ? body.refusalOf(request.entity())
-                        : error(StatusCodes.BAD_REQUEST, "forms must be plain or typed"));
-        if (refusal.isPresent()) {
-            return RequestBodies.refuse(refusal.get()).handler(system).apply(request);
+        final Arrival arrival = onHead(
+                request,
+                request.entity().getContentLengthOption().orElse(0),
+                request.getAttribute(ConnectionRoom.KEY).orElseThrow());
+        if (arrival.refusal.isPresent()) {
+            return RequestBodies.refuse(arrival.refusal.get()).handler(system).apply(request);
         }
-        final Caller caller = new Caller(rights.orElseThrow(), () -> addressOf(request), forms.orElseThrow(), account);
-        return body.read(request.entity(), system)
-                .thenCompose(outcome -> outcome instanceof CallBody.Whole whole
-                        ? make(name, whole.bytes(), caller)
-                        : CompletableFuture.completedFuture(((CallBody.Refused) outcome).response()))
-                .whenComplete((response, failure) -> account.close());
+        return CallBody.read(request.entity(), arrival::add, system)
+                .thenCompose(failure -> arrival.answer(failure, system.executionContext()))
+                .thenApply(reply -> responses.whileSent(reply.response, reply.account));
+    }
+
+    private Executor executorFor(final long bytes, final Executor forShort) {
+        return bytes <= SHORT_BYTES ? forShort : system.executionContext();
+    }
+
+    private CompletionStage<Reply> reply(final HttpResponse refusal) {
+        return CompletableFuture.completedFuture(new Reply(refusal, budget.open(ClientBudget.Use.HTTP)));
     }
 
     /** Empty if the query names forms that this node does not know. */
@@ -172,20 +259,8 @@ final class ClientRoutes implements AutoCloseable {
         return Optional.of(JsonAnswers.error(status, sentence));
     }
 
-    private CompletionStage<HttpResponse> make(final String name, final byte[] body, final Caller caller) {
-        final boolean isBatch = name.equals(BATCH);
-        final List<Call> calls;
-        try {
-            calls = isBatch ? Gateway.CALLS.decodeCalls(body) : List.of(Gateway.CALLS.decodeCall(name, body));
-        } catch (final IOException invalid) {
-            return CompletableFuture.completedFuture(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
-        }
-        if (calls.stream().allMatch(ClientRoutes::waitsForNews)) {
-            caller.body.close();
-        }
-        return gateway.orElseThrow()
-                .call(calls, caller.rights, caller.address)
-                .thenApplyAsync(answers -> respond(answers, isBatch, caller.forms), system.executionContext());
+    private static boolean keepsSession(final Call call) {
+        return call instanceof Call.Heartbeat || call instanceof Call.ResumeSession || call instanceof Call.CloseSession;
     }
 
     /** These calls keep no more than a few short fields of their body. */
@@ -201,7 +276,7 @@ final class ClientRoutes implements AutoCloseable {
                 : 2 * (content + WireJson.lengthOf(answer, forms));
     }
 
-    private HttpResponse respond(final List<Answer> all, final boolean isBatch, final Forms forms) {
+    private Reply respond(final List<Answer> all, final boolean isBatch, final Forms forms) {
         final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
         final List<Answer> answers = all.stream()
                 .map(answer -> account.tryTake(roomFor(answer, forms), answer instanceof Answer.Status)
@@ -211,7 +286,7 @@ final class ClientRoutes implements AutoCloseable {
         final byte[] json =
                 isBatch ? WireJson.encodeAnswers(answers, forms) : WireJson.encodeAnswer(answers.get(0), forms);
         account.take(json.length - account.heldBytes());
-        return responses.whileSent(
+        return new Reply(
                 HttpResponse.create()
                         .withStatus(isBatch ? StatusCodes.OK : statusOf(answers.get(0)))
                         .withEntity(ContentTypes.APPLICATION_JSON, ByteString.fromArrayUnsafe(json)),

@@ -5,97 +5,78 @@
 package io.totemic.management;
 
 import io.totemic.memory.ClientBudget;
-import org.apache.pekko.util.ByteString;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 
-/**
- * What one connection takes of the budget: its stream, and the bytes that the parser holds of the next request. Safe
- * from any thread.
- */
+/** What one connection takes of the {@link Occupancy} of its server. Safe from any thread. */
 final class ConnectionRoom implements AutoCloseable {
+    /** Gives the routes the room of a request's connection. */
+    static final AttributeKey<ConnectionRoom> KEY = AttributeKey.create("totemic-room", ConnectionRoom.class);
 
-    /** The head of an ordinary request, and a handshake of TLS, are paid for with the connection. */
-    private static final int PREPAID_BYTES = 8 * 1024;
+    /** What holds bytes for a connection. */
+    enum Part {
+        /** The socket and the keys of TLS. */
+        CONNECTION,
+        /** Bytes on their way through the socket and TLS. */
+        BUFFERS,
+        /** What reads the requests. */
+        REQUEST
+    }
 
-    /** Longer heads would also cost the parser more time than probes can wait. */
-    private static final int HEAD_MAX_BYTES = 64 * 1024;
+    final ClientBudget.Account account;
+    final Runnable cutOff;
 
-    private final ClientBudget budget;
-    private final ClientBudget.Account connection;
-    private final ClientBudget.Account received;
-    private final Occupancy port;
-    private final Runnable cutOff;
-    private boolean isAnswering;
-    private boolean isChunked;
-    private long lastBytes;
-    private long headBytes;
+    /** The next three fields are guarded by the occupancy. The standing is null once the room is closed. */
+    Occupancy.Standing standing = Occupancy.Standing.STRANGER;
 
-    ConnectionRoom(
-            final Occupancy port,
-            final ClientBudget budget,
-            final ClientBudget.Account connection,
-            final Runnable cutOff) {
-        this.port = port;
-        this.budget = budget;
-        this.connection = connection;
+    long sinceNs;
+    boolean hasShownToken;
+
+    private final Occupancy occupancy;
+    private final AtomicLongArray bytesByPart = new AtomicLongArray(Part.values().length);
+
+    ConnectionRoom(final Occupancy occupancy, final ClientBudget.Account account, final Runnable cutOff) {
+        this.occupancy = occupancy;
+        this.account = account;
         this.cutOff = cutOff;
-        received = budget.open(ClientBudget.Use.HTTP, PREPAID_BYTES);
     }
 
-    /** Counts bytes from the client. Throws if there is no room for them, which closes the connection. */
-    synchronized ByteString onReceived(final ByteString bytes) {
-        if (isAnswering && !isChunked) {
-            // A body passes through, and the parser asks for more only when it has passed on what it had.
-            received.release(lastBytes);
+    /** Whether this part may hold so many bytes from now on. Other connections may have to give way for that. */
+    boolean tryToHold(final Part part, final long bytes) {
+        final long more = bytes - bytesByPart.get(part.ordinal());
+        final boolean hasRoom = more == 0 || occupancy.tryToTake(this, more);
+        if (hasRoom) {
+            bytesByPart.set(part.ordinal(), bytes);
         }
-        lastBytes = 0;
-
-        if (!received.tryTake(bytes.size())) {
-            budget.onRefused("the head of a request");
-            throw new IllegalStateException("the budget for clients has no room for this request");
-        }
-        lastBytes = bytes.size();
-        return bytes;
-    }
-
-    /** Counts bytes that reach the parser. TLS reads ahead, so those from the client may already be a long body. */
-    synchronized void onDecrypted(final int bytes) {
-        if (headBytes > HEAD_MAX_BYTES) {
-            throw new IllegalStateException("the head of a request must have at most " + HEAD_MAX_BYTES + " bytes");
-        }
-        headBytes += isAnswering ? 0 : bytes;
+        return hasRoom;
     }
 
     /** The head of a request is complete. */
-    synchronized void onRequest(final boolean hasChunks) {
-        isAnswering = true;
-        isChunked = hasChunks;
-        headBytes = 0;
-        port.onRequest(this);
+    void onRequest() {
+        occupancy.onRequest(this);
     }
 
-    /** The request is answered. The bytes that came last may belong to the next one. */
-    synchronized void onResponse(final boolean isStream) {
-        port.onResponse(this, isStream);
-        isAnswering = false;
-        received.release(received.heldBytes() - lastBytes);
+    /** The request has the token of a client. */
+    void onToken() {
+        occupancy.onToken(this);
     }
 
-    /** The parser keeps a chunk until it is whole, so its bytes count until now. */
-    synchronized ByteString onChunk(final ByteString chunk) {
-        received.release(received.heldBytes() - lastBytes);
-        return chunk;
+    /** Whether a whole call may be made, and keep this connection meanwhile. An urgent one keeps a session alive. */
+    boolean tryToServe(final boolean isUrgent) {
+        return occupancy.tryToServe(this, isUrgent);
     }
 
-    /** Closes the connection, to make room for another. */
-    void cutOff() {
-        close();
-        cutOff.run();
+    /** The request is answered, with a stream if {@code isLasting}. */
+    void onResponse(final boolean isLasting) {
+        occupancy.onResponse(this, isLasting);
+    }
+
+    boolean isClosed() {
+        return occupancy.isClosed(this);
     }
 
     @Override
     public void close() {
-        port.onClosed(this);
-        connection.close();
-        received.close();
+        occupancy.onClosed(this);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.totemic.ClusterView;
@@ -18,8 +19,11 @@ import io.totemic.gateway.Gateway;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
+import io.totemic.management.socket.SocketLoop;
+import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +45,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 import org.apache.pekko.japi.function.Function;
 
 /**
@@ -58,6 +64,7 @@ public final class ManagementServer {
     private final ManagementSettings settings;
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final List<Port> ports = new CopyOnWriteArrayList<>();
+    private volatile SocketLoop loop;
     private volatile InetSocketAddress httpsAddress;
     private volatile Optional<TotemicNode> whole = Optional.empty();
     private volatile Optional<Gateway.Keeping> keeping = Optional.empty();
@@ -207,23 +214,46 @@ public final class ManagementServer {
         final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
-        final ClientRoutes clients = new ClientRoutes(
-                system, gateway(), settings.access(), node.journal().host().clients());
+        final ClientBudget budget = node.journal().host().clients();
+        final Occupancy occupancy = new Occupancy(budget, connectionsMax(), System::nanoTime);
+        final ClientRoutes clients = new ClientRoutes(system, gateway(occupancy), settings.access(), budget);
         end.thenRun(clients::close);
         final Function<HttpRequest, CompletionStage<HttpResponse>> others =
                 routes.routes().handler(system);
         final Function<HttpRequest, CompletionStage<HttpResponse>> all =
                 request -> ClientRoutes.serves(request) ? clients.answer(request) : others.apply(request);
-        final CompletionStage<InetSocketAddress> plain = bind(settings.host(), settings.port(), Optional.empty(), all);
+        loop = new SocketLoop();
+        system.getWhenTerminated().thenRunAsync(loop::stop, Runnable::run);
+        final Duration patience = system.settings().config().getDuration("totemic.management.request-patience");
+        final Port.Shared shared = new Port.Shared(system, loop, budget, occupancy, patience, clients, all);
+        final CompletionStage<InetSocketAddress> plain =
+                bind(settings.host(), settings.port(), Optional.empty(), shared);
         final CompletionStage<Void> secure = settings.access()
                 .https()
-                .map(https -> bind(https.host(), https.port(), engines, all).thenAccept(bound -> httpsAddress = bound))
+                .map(https -> bind(https.host(), https.port(), engines, shared).thenAccept(bound -> httpsAddress = bound))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
         return secure.thenCompose(done -> plain)
                 .exceptionallyCompose(failure -> stop().thenCompose(done -> CompletableFuture.failedFuture(failure)));
     }
 
-    private Optional<Gateway> gateway() {
+    /** Connections leave half of the descriptors to the node, which stops if it cannot open the files of its state. */
+    private int connectionsMax() {
+        final long descriptors = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : 0;
+        final int configured = serverSettings(false).maxConnections();
+        return descriptors > 0 ? (int) Math.min(configured, descriptors / 2) : configured;
+    }
+
+    private ServerSettings serverSettings(final boolean isSecure) {
+        final Config config = system.settings().config();
+        return ServerSettings.apply(config.getConfig("totemic.management.server")
+                .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(isSecure))
+                .atPath("pekko.http.server")
+                .withFallback(config));
+    }
+
+    private Optional<Gateway> gateway(final Occupancy occupancy) {
         if (settings.access().clientTokenFile().isEmpty()) {
             return Optional.empty();
         }
@@ -233,27 +263,25 @@ public final class ManagementServer {
         return Optional.of(new Gateway(
                 whole.orElseThrow(
                         () -> new IllegalStateException("a server for clients must be made with a TotemicNode")),
-                keeping));
+                keeping,
+                UUID::randomUUID,
+                occupancy::isCrowded));
     }
 
     private CompletionStage<InetSocketAddress> bind(
             final String host,
             final int port,
             final Optional<TlsEngines> tls,
-            final Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-        final Config config = system.settings().config();
-        final Duration patience = config.getDuration("totemic.management.request-patience");
-        final Config own = config.getConfig("totemic.management.server")
-                .withValue("parsing.ssl-session-attribute", ConfigValueFactory.fromAnyRef(tls.isPresent()));
+            final Port.Shared shared) {
         final Port bound = new Port(
-                system,
-                InetSocketAddress.createUnresolved(host, port),
-                own.atPath("pekko.http.server").withFallback(config),
-                tls.map(engines -> () -> Connections.withDeadline(engines.create(), system, patience)),
-                node.journal().host().clients(),
-                handler);
+                shared,
+                new InetSocketAddress(host, port),
+                serverSettings(tls.isPresent()),
+                tls.map(engines -> engines::create));
         ports.add(bound);
+        // What depends on the start may block, so it must not run on the thread of the sockets.
         return bound.address()
+                .whenCompleteAsync((address, failure) -> {}, system.executionContext())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(refused(host, port, failure)));
     }
 
@@ -267,11 +295,14 @@ public final class ManagementServer {
         if (isStarted.get()) {
             stopping.complete(Done.getInstance());
         }
-        return CompletableFuture.allOf(ports.stream()
-                        .map(port -> port.close(Duration.ofMillis(DRAIN_MS)).toCompletableFuture())
+        final CompletableFuture<Void> drained = CompletableFuture.allOf(ports.stream()
+                        .map(port -> port.close().toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
-                .handle((terminated, neverBound) -> Done.getInstance())
-                .completeOnTimeout(Done.getInstance(), 2 * DRAIN_MS, TimeUnit.MILLISECONDS);
+                .completeOnTimeout(null, DRAIN_MS, TimeUnit.MILLISECONDS);
+        return drained.thenApplyAsync(none -> {
+            Optional.ofNullable(loop).ifPresent(SocketLoop::stop);
+            return Done.getInstance();
+        });
     }
 
     private static ManagementBindException refused(final String host, final int port, final Throwable failure) {

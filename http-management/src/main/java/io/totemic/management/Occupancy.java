@@ -5,93 +5,183 @@
 package io.totemic.management;
 
 import io.totemic.memory.ClientBudget;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.EnumMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
- * The connections of one port. If there is no room for a new one, the one that has been quiet longest is closed, so
- * that those who only hold connections cannot keep a probe out. Listeners and downloads have limits of their own, and
- * stay. Safe from any thread.
+ * The connections of a server. They may take five eighths of the memory for HTTP, so that the rest is always there for
+ * calls. When a connection needs room, those that matter least are closed. Safe from any thread.
  */
 final class Occupancy {
+    private static final int PLAIN_BYTES = 4 * 1024;
+    private static final int SECURE_BYTES = 10 * 1024;
 
-    private static final int PLAIN_BYTES = 32 * 1024;
-    private static final int SECURE_BYTES = 96 * 1024;
-
-    /** A connection that was active this recently gives way only when even the room for small requests is used up. */
+    /** A connection that was active this recently is probably about to be used. */
     private static final long RECENT_NS = TimeUnit.SECONDS.toNanos(1);
 
+    /** What a connection is doing. */
+    enum Standing {
+        /** Between requests, and it has shown no token of a client. */
+        STRANGER,
+        /** Between the requests of a client. */
+        IDLE,
+        /** With any request but a whole call. */
+        ANSWERING,
+        /** With the call of a client. It never gives way. */
+        SERVING,
+        /** With a listener or a download, which have limits of their own. It never gives way. */
+        LASTING
+    }
+
+    private record GivingWay(Standing standing, long quietNs) {}
+
+    private static final List<GivingWay> GIVING_WAY = List.of(
+            new GivingWay(Standing.STRANGER, RECENT_NS),
+            new GivingWay(Standing.IDLE, RECENT_NS),
+            new GivingWay(Standing.STRANGER, 0),
+            new GivingWay(Standing.ANSWERING, 0),
+            new GivingWay(Standing.IDLE, 0));
+
+    /** The connections of one standing, the one that has had it longest first. */
+    private static final class Rank {
+        private final Set<ConnectionRoom> rooms = new LinkedHashSet<>();
+        private long bytes;
+    }
+
     private final ClientBudget budget;
-    private final int connectionBytes;
+    private final LongSupplier clock;
     private final int connectionsMax;
+    private final long limitBytes;
+    private final Map<Standing, Rank> ranks = new EnumMap<>(Standing.class);
+    private int connections;
+    private long usedBytes;
 
-    /** Those that may be closed, with the time of their last request, from the oldest. */
-    private final Map<ConnectionRoom, Long> closable = new LinkedHashMap<>();
-
-    /** Those whose request is being answered, from the oldest. They give way only when nothing else helps. */
-    private final Set<ConnectionRoom> answering = new LinkedHashSet<>();
-
-    private final Set<ConnectionRoom> open = new HashSet<>();
-
-    Occupancy(final ClientBudget budget, final boolean isSecure, final int connectionsMax) {
+    Occupancy(final ClientBudget budget, final int connectionsMax, final LongSupplier clock) {
         this.budget = budget;
         this.connectionsMax = connectionsMax;
-        connectionBytes = isSecure ? SECURE_BYTES : PLAIN_BYTES;
-    }
-
-    /** Room for a new connection, which {@code cutOff} closes; empty if there is none. */
-    synchronized Optional<ConnectionRoom> admit(final Runnable cutOff) {
-        final ClientBudget.Account account = budget.open(ClientBudget.Use.HTTP);
-        if (!tryTake(account, false, RECENT_NS) && !tryTake(account, true, 0)) {
-            budget.onRefused("a connection of HTTP");
-            return Optional.empty();
+        this.clock = clock;
+        limitBytes = budget.mostBytes(ClientBudget.Use.HTTP) / 8 * 5;
+        for (final Standing standing : Standing.values()) {
+            ranks.put(standing, new Rank());
         }
-        final ConnectionRoom room = new ConnectionRoom(this, budget, account, cutOff);
-        open.add(room);
-        closable.put(room, System.nanoTime());
-        return Optional.of(room);
     }
 
-    private boolean tryTake(final ClientBudget.Account account, final boolean isSmall, final long quietNs) {
-        while (open.size() >= connectionsMax || !account.tryTake(connectionBytes, isSmall)) {
-            final Optional<ConnectionRoom> oldest = closable.entrySet().stream()
-                    .findFirst()
-                    .filter(first -> System.nanoTime() - first.getValue() >= quietNs)
-                    .map(Map.Entry::getKey)
-                    .or(() -> answering.stream().findFirst().filter(first -> isSmall));
-            if (oldest.isEmpty()) {
+    /** Room for a new connection, which {@code cutOff} closes without blocking; empty if there is none. */
+    synchronized Optional<ConnectionRoom> admit(final boolean isSecure, final Runnable cutOff) {
+        final ConnectionRoom room = new ConnectionRoom(this, budget.open(ClientBudget.Use.HTTP), cutOff);
+        connections++;
+        move(room, Standing.STRANGER);
+        if (room.tryToHold(ConnectionRoom.Part.CONNECTION, isSecure ? SECURE_BYTES : PLAIN_BYTES)) {
+            return Optional.of(room);
+        }
+        onClosed(room);
+        return Optional.empty();
+    }
+
+    /**
+     * Whether the node should admit no further client. Each client has a connection that waits for news, and needs
+     * about one more for its other calls.
+     */
+    synchronized boolean isCrowded() {
+        return isServingOver(4);
+    }
+
+    private boolean isServingOver(final int eighths) {
+        final Rank serving = ranks.get(Standing.SERVING);
+        final Rank lasting = ranks.get(Standing.LASTING);
+        return 8 * serving.bytes >= eighths * (limitBytes - lasting.bytes)
+                || 8L * serving.rooms.size() >= (long) eighths * (connectionsMax - lasting.rooms.size());
+    }
+
+    synchronized boolean tryToTake(final ConnectionRoom room, final long bytes) {
+        if (room.standing == null) {
+            return false;
+        }
+        if (bytes < 0) {
+            room.account.release(-bytes);
+        }
+        while (bytes > 0
+                && (connections > connectionsMax
+                        || usedBytes + bytes > limitBytes
+                        || !room.account.tryTake(bytes, true))) {
+            final Optional<ConnectionRoom> least = leastBeside(room);
+            budget.onRefused(least.isPresent() ? "a quiet connection of HTTP" : "a connection of HTTP");
+            if (least.isEmpty()) {
                 return false;
             }
-            budget.onRefused("a quiet connection of HTTP");
-            oldest.get().cutOff();
+            onClosed(least.get());
+            least.get().cutOff.run();
         }
+        usedBytes += bytes;
+        ranks.get(room.standing).bytes += bytes;
         return true;
     }
 
-    /** A request has arrived. */
+    private Optional<ConnectionRoom> leastBeside(final ConnectionRoom needy) {
+        final long nowNs = clock.getAsLong();
+        return GIVING_WAY.stream()
+                .flatMap(way -> ranks.get(way.standing).rooms.stream()
+                        .filter(room -> !room.equals(needy))
+                        .limit(1)
+                        .filter(room -> nowNs - room.sinceNs >= way.quietNs))
+                .findFirst();
+    }
+
     synchronized void onRequest(final ConnectionRoom room) {
-        if (closable.remove(room) != null) {
-            answering.add(room);
-        }
+        move(room, Standing.ANSWERING);
     }
 
-    /** A request has been answered; {@code isLasting} if with a stream. */
+    synchronized void onToken(final ConnectionRoom room) {
+        room.hasShownToken = true;
+    }
+
+    /** Other calls leave a quarter of the room to urgent ones, to probes and to connections that are being made. */
+    synchronized boolean tryToServe(final ConnectionRoom room, final boolean isUrgent) {
+        if (room.standing == null || isServingOver(isUrgent ? 7 : 6)) {
+            budget.onRefused("the call of a client");
+            return false;
+        }
+        move(room, Standing.SERVING);
+        return true;
+    }
+
     synchronized void onResponse(final ConnectionRoom room, final boolean isLasting) {
-        final boolean wasAnswering = answering.remove(room);
-        if ((closable.remove(room) != null || wasAnswering) && !isLasting) {
-            closable.put(room, System.nanoTime());
+        final Standing quiet = room.hasShownToken ? Standing.IDLE : Standing.STRANGER;
+        move(room, isLasting ? Standing.LASTING : quiet);
+    }
+
+    synchronized boolean isClosed(final ConnectionRoom room) {
+        return room.standing == null;
+    }
+
+    synchronized void onClosed(final ConnectionRoom room) {
+        if (room.standing != null) {
+            leaveRank(room);
+            room.standing = null;
+            connections--;
+            usedBytes -= room.account.heldBytes();
+            room.account.close();
         }
     }
 
-    /** The connection has ended. */
-    synchronized void onClosed(final ConnectionRoom room) {
-        closable.remove(room);
-        answering.remove(room);
-        open.remove(room);
+    private void move(final ConnectionRoom room, final Standing to) {
+        if (room.standing != null) {
+            leaveRank(room);
+            room.standing = to;
+            room.sinceNs = clock.getAsLong();
+            ranks.get(to).rooms.add(room);
+            ranks.get(to).bytes += room.account.heldBytes();
+        }
+    }
+
+    private void leaveRank(final ConnectionRoom room) {
+        ranks.get(room.standing).rooms.remove(room);
+        ranks.get(room.standing).bytes -= room.account.heldBytes();
     }
 }

@@ -4,189 +4,151 @@
  */
 package io.totemic.management;
 
-import com.typesafe.config.Config;
+import io.totemic.management.socket.Duplex;
+import io.totemic.management.socket.Handshakes;
+import io.totemic.management.socket.Listener;
+import io.totemic.management.socket.SocketLoop;
 import io.totemic.memory.ClientBudget;
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
-import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
-import org.apache.pekko.http.scaladsl.Http;
 import org.apache.pekko.http.scaladsl.settings.ServerSettings;
 import org.apache.pekko.io.Inet;
-import org.apache.pekko.japi.Pair;
 import org.apache.pekko.japi.function.Function;
-import org.apache.pekko.stream.Attributes;
-import org.apache.pekko.stream.KillSwitches;
-import org.apache.pekko.stream.SharedKillSwitch;
-import org.apache.pekko.stream.TLSProtocol.SessionBytes;
-import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
-import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
-import org.apache.pekko.stream.javadsl.BidiFlow;
-import org.apache.pekko.stream.javadsl.Flow;
-import org.apache.pekko.stream.javadsl.Keep;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.TLSPlacebo;
-import org.apache.pekko.stream.javadsl.Tcp;
-import org.apache.pekko.util.ByteString;
-import scala.Option;
-import scala.concurrent.duration.FiniteDuration;
 
-/**
- * One port of the server. It stacks the layers of Pekko HTTP itself, because Pekko's own binding gives no access to the
- * bytes of a connection: each could make the parser hold half a megabyte of unfinished headers that nobody counts.
- */
+/** One port of the server: it admits connections, and ends them in order when the server stops. */
 final class Port {
+    /**
+     * What the ports of a server share.
+     *
+     * @param handler answers the requests that Pekko has read
+     */
+    record Shared(
+            ActorSystem<?> system,
+            SocketLoop loop,
+            ClientBudget budget,
+            Occupancy occupancy,
+            Duration patience,
+            ClientRoutes clients,
+            Function<HttpRequest, CompletionStage<HttpResponse>> handler) {}
 
-    /** Connections that were cut off and have not ended yet. */
-    private static final int CLOSING_MAX = 256;
-
-    private final ActorSystem<?> system;
-    private final ServerSettings settings;
-    private final Optional<Supplier<SSLEngine>> tls;
+    private final SocketLoop loop;
     private final Occupancy occupancy;
-    private final Duration patience;
-    private final Function<HttpRequest, CompletionStage<HttpResponse>> handler;
-    /** Made once: a layer builds the tables of its parser, which all its connections share. */
-    private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> parser;
+    private final Optional<Handshakes> handshakes;
+    private final CallConnection.Shared ofConnections;
+    private final CompletableFuture<Listener> listener = new CompletableFuture<>();
+    private final CompletableFuture<Done> allClosed = new CompletableFuture<>();
 
-    private final HandshakeTurns handshakes;
-    private final SendBuffers buffers = new SendBuffers();
-    private final SharedKillSwitch noMoreRequests = KillSwitches.shared("totemic-requests");
-    private final SharedKillSwitch cutOff = KillSwitches.shared("totemic-connections");
-    private final CompletionStage<Tcp.ServerBinding> binding;
-    private final CompletionStage<Done> allClosed;
+    /** The next two fields are part of the loop. */
+    private final Set<Admitted> open = new HashSet<>();
 
-    /** Starts to listen. {@code config} has the settings of {@code pekko.http.server}. */
+    private boolean isStopping;
+
+    /** Starts to listen. */
     Port(
-            final ActorSystem<?> system,
+            final Shared shared,
             final InetSocketAddress address,
-            final Config config,
-            final Optional<Supplier<SSLEngine>> tls,
-            final ClientBudget budget,
-            final Function<HttpRequest, CompletionStage<HttpResponse>> handler) {
-        this.system = system;
-        this.tls = tls;
-
-        this.handler = handler;
-        settings = ServerSettings.apply(config);
-        parser = httpLayer();
-        handshakes = new HandshakeTurns(system, Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
-        occupancy = new Occupancy(budget, tls.isPresent(), settings.maxConnections());
-        patience = config.getDuration("totemic.management.request-patience");
-        final List<Inet.SocketOption> options = new ArrayList<>(List.of(buffers));
+            final ServerSettings settings,
+            final Optional<Supplier<SSLEngine>> tls) {
+        loop = shared.loop;
+        occupancy = shared.occupancy;
+        handshakes = tls.map(Handshakes::new);
+        ofConnections = new CallConnection.Shared(
+                loop, shared.clients, shared.patience, new PekkoConnections(shared, settings, tls.isPresent()));
+        final List<Inet.SocketOption> options = new ArrayList<>();
         settings.getSocketOptions().forEach(options::add);
-        final Optional<Duration> idle = settings.timeouts().idleTimeout() instanceof FiniteDuration finite
-                ? Optional.of(Duration.ofNanos(finite.toNanos()))
-                : Optional.empty();
-        final Pair<CompletionStage<Tcp.ServerBinding>, CompletionStage<Done>> running = Tcp.get(system)
-                .bind(address.getHostString(), address.getPort(), settings.backlog(), options, false, idle)
-                .mapAsyncUnordered(settings.maxConnections() + CLOSING_MAX, this::serve)
-                .toMat(Sink.ignore(), Keep.both())
-                .run(system);
-        binding = running.first();
-        allClosed = running.second();
+        loop.execute(() -> {
+            try {
+                listener.complete(new Listener(loop, address, settings.backlog(), options, this::onAccepted));
+            } catch (final IOException | RuntimeException refused) {
+                listener.completeExceptionally(refused);
+            }
+        });
     }
 
     /** The bound address. */
     CompletionStage<InetSocketAddress> address() {
-        return binding.thenApply(Tcp.ServerBinding::localAddress);
+        return listener.thenApply(Listener::address);
     }
 
-    /** Completes when the connection has ended, however it ends. */
-    private CompletionStage<Done> serve(final Tcp.IncomingConnection connection) {
-        final SharedKillSwitch displaced = KillSwitches.shared("totemic-connection");
-        final Optional<ConnectionRoom> admitted = occupancy.admit(
-                () -> displaced.abort(new IllegalStateException("the connection has given way to another")));
-        if (admitted.isEmpty()) {
-            connection.handleWith(Flow.fromSinkAndSource(Sink.cancelled(), Source.empty()), system);
-            return CompletableFuture.completedFuture(Done.getInstance());
+    private void onAccepted(final SocketChannel channel) {
+        final Admitted admitted = new Admitted();
+        admitted.room = occupancy
+                .admit(handshakes.isPresent(), () -> loop.execute(admitted::abort))
+                .orElse(null);
+        if (admitted.room == null) {
+            Duplex.closeQuietly(channel);
+            return;
         }
-        final ConnectionRoom room = admitted.get();
-        final RemoteAddress client = RemoteAddress.create(connection.remoteAddress());
-        final AtomicBoolean hasIdledOut = new AtomicBoolean();
-        final Flow<ByteString, ByteString, NotUsed> http = Flow.<HttpRequest>create()
-                .via(noMoreRequests.flow())
-                .map(request -> request.addAttribute(AttributeKeys.remoteAddress, client))
-                .via(Connections.of(handler, buffers, patience, room, () -> hasIdledOut.set(true)))
-                .join(parser.atop(counted(room)).atop(security(hasIdledOut::get)));
-        final Flow<ByteString, ByteString, CompletionStage<Done>> all = Flow.<ByteString>create()
-                .map(room::onReceived)
-                .via(http)
-                .via(cutOff.flow())
-                .via(displaced.flow())
-                .watchTermination(Keep.right())
-                // As in Pekko's binding: a failure reaches the end of the stream before its cancellation does.
-                .addAttributes(
-                        Attributes.apply(new Attributes.CancellationStrategy(Attributes.cancellationStrategyAfterDelay(
-                                settings.streamCancellationDelay(), Attributes.cancellationStrategyFailStage()))));
-        return connection
-                .handleWith(all, system)
-                .handleAsync(
-                        (done, failure) -> {
-                            room.close();
-                            return Done.getInstance();
-                        },
-                        Runnable::run);
+        try {
+            final RemoteAddress client = RemoteAddress.create((InetSocketAddress) channel.getRemoteAddress());
+            admitted.duplex = new Duplex(loop, channel, handshakes, admitted);
+            admitted.connection = new CallConnection(ofConnections, admitted.duplex, admitted.room, client);
+        } catch (final IOException alreadyClosed) {
+            admitted.room.close();
+            Duplex.closeQuietly(channel);
+            return;
+        }
+        open.add(admitted);
+        admitted.connection.awaitHead();
     }
 
-    private BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> httpLayer() {
-        // The variant for Java cannot be told that the connection is secure.
-        return BidiFlow.fromFlows(
-                        Flow.<HttpResponse>create().map(org.apache.pekko.http.scaladsl.model.HttpResponse.class::cast),
-                        Flow.<org.apache.pekko.http.scaladsl.model.HttpRequest>create()
-                                .map(HttpRequest.class::cast))
-                .atop(BidiFlow.fromGraph(Http.apply(system)
-                        .serverLayer(
-                                settings, Option.empty(), system.classicSystem().log(), tls.isPresent())));
+    /** Stops listening. Completes when the running requests are answered, which may be never. */
+    CompletionStage<Done> close() {
+        loop.execute(() -> {
+            isStopping = true;
+            if (!listener.isCompletedExceptionally()) {
+                listener.join().close();
+            }
+            ofConnections.pekko().stop();
+            List.copyOf(open).forEach(admitted -> admitted.connection.stop());
+            reviewStop();
+        });
+        return allClosed;
     }
 
-    private static BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> counted(
-            final ConnectionRoom room) {
-        return BidiFlow.fromFlows(
-                Flow.<SslTlsOutbound>create(), Flow.<SslTlsInbound>create().map(inbound -> {
-                    if (inbound instanceof SessionBytes decrypted) {
-                        room.onDecrypted(decrypted.bytes().size());
-                    }
-                    return inbound;
-                }));
+    private void reviewStop() {
+        if (isStopping && open.isEmpty()) {
+            allClosed.complete(Done.getInstance());
+        }
     }
 
-    private BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> security(
-            final BooleanSupplier hasIdledOut) {
-        return tls.isPresent()
-                ? TlsLayer.of(tls.get(), hasIdledOut).atop(handshakes.layer())
-                : BidiFlow.fromFlows(
-                                Flow.<SslTlsOutbound>create(),
-                                Flow.<SessionBytes>create().map(SslTlsInbound.class::cast))
-                        .atop(TLSPlacebo.getInstance());
-    }
+    /** The parts of one connection, which need each other. */
+    private final class Admitted implements Duplex.Payer {
+        private ConnectionRoom room;
+        private Duplex duplex;
+        private CallConnection connection;
 
-    /** Stops listening, and gives running requests this long to finish. */
-    CompletionStage<Done> close(final Duration drain) {
-        return binding.thenCompose(Tcp.ServerBinding::unbind)
-                .thenCompose(unbound -> {
-                    noMoreRequests.shutdown();
-                    return allClosed
-                            .toCompletableFuture()
-                            .copy()
-                            .completeOnTimeout(Done.getInstance(), drain.toMillis(), TimeUnit.MILLISECONDS);
-                })
-                .whenComplete((done, failure) -> cutOff.abort(new IllegalStateException("the server has stopped")));
+        private void abort() {
+            duplex.abort();
+        }
+
+        @Override
+        public boolean tryToHold(final long bytes) {
+            return room.tryToHold(ConnectionRoom.Part.BUFFERS, bytes);
+        }
+
+        @Override
+        public void onClosed() {
+            room.close();
+            connection.onClosed();
+            open.remove(this);
+            reviewStop();
+        }
     }
 }

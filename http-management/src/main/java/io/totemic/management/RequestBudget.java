@@ -53,7 +53,7 @@ final class RequestBudget extends AllDirectives {
     /** A response that nobody has begun to send by then has lost its connection. */
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(5);
 
-    private static final Duration READS_WITHIN = Duration.ofSeconds(10);
+    static final Duration READS_WITHIN = Duration.ofSeconds(10);
 
     /** Pekko gives up a request after this time. */
     private static final long TURN_S = 20;

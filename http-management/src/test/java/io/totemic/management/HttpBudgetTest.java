@@ -125,7 +125,7 @@ final class HttpBudgetTest {
 
     @Test
     void shouldCloseTheOldestQuietConnectionForAProbe() throws Exception {
-        for (int i = 0; i < 200; i++) {
+        for (int i = 0; i < 700; i++) {
             open();
         }
 

@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -54,8 +55,18 @@ public final class Gateway implements AutoCloseable {
 
     /** With the secrets of sessions from this source, so that a simulation can be repeated. */
     public Gateway(final TotemicNode node, final Optional<Keeping> keeping, final Supplier<UUID> secrets) {
+        this(node, keeping, secrets, () -> false);
+    }
+
+    /** The same on a node that admits no further session while it {@code isCrowded}. */
+    public Gateway(
+            final TotemicNode node,
+            final Optional<Keeping> keeping,
+            final Supplier<UUID> secrets,
+            final BooleanSupplier isCrowded) {
         this.node = node;
-        actor = node.services().spawn(GatewayActor.create(node, keeping, secrets, this::onStopped), "totemic-gateway");
+        final Sessions.Door door = new Sessions.Door(secrets, isCrowded);
+        actor = node.services().spawn(GatewayActor.create(node, keeping, door, this::onStopped), "totemic-gateway");
     }
 
     /** The id of this node, as clients write it. */

@@ -32,11 +32,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -91,10 +89,10 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     static Behavior<GatewaySignal> create(
             final TotemicNode node,
             final Optional<Gateway.Keeping> keeping,
-            final Supplier<UUID> secrets,
+            final Sessions.Door door,
             final Runnable onStopped) {
         return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new GatewayActor(context, timers, node, keeping, secrets, onStopped)));
+                Behaviors.withTimers(timers -> new GatewayActor(context, timers, node, keeping, door, onStopped)));
     }
 
     private GatewayActor(
@@ -102,7 +100,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             final TimerScheduler<GatewaySignal> timers,
             final TotemicNode node,
             final Optional<Gateway.Keeping> keeping,
-            final Supplier<UUID> secrets,
+            final Sessions.Door door,
             final Runnable onStopped) {
         super(context);
         this.timers = timers;
@@ -119,7 +117,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         stateCalls = new StateCalls(types, running, NodeServices.of(node).registry());
         resumptions = new Resumptions(node, states, types);
         final Consumer<String> onNews = id -> self.tell(new GatewaySignal.SessionChanged(id));
-        sessions = new Sessions(new Sessions.Parts(node, types, watches, running, resumptions, onNews), secrets);
+        sessions = new Sessions(new Sessions.Parts(node, types, watches, running, resumptions, onNews), door);
         final Runnable leave = () -> self.tell(new GatewaySignal.Leaving());
         user = NodeServices.of(node).users().add(leave, leave);
         hideSessions = NodeServices.of(node)

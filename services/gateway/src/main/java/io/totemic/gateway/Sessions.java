@@ -22,13 +22,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The sessions that one node has at the moment: opens, finds and ends them. Part of the actor. */
 final class Sessions {
 
-    private static final int SESSIONS_MAX = 1_024;
+    private static final int SESSIONS_MAX = 2_048;
     private static final int LOCKS_MAX = 16_384;
 
     /** What sessions share with the rest of the actor. {@code onNews} receives the name of a session on any thread. */
@@ -40,14 +41,17 @@ final class Sessions {
             Resumptions resumptions,
             Consumer<String> onNews) {}
 
+    /** Where the secrets of new sessions come from, and whether their connections would find no room. */
+    record Door(Supplier<UUID> secrets, BooleanSupplier isCrowded) {}
+
     private final Parts parts;
-    private final Supplier<UUID> secrets;
+    private final Door door;
     private final Map<String, ClientSession> byId = new LinkedHashMap<>();
     private final Map<Long, ClientSession> lastingByKey = new HashMap<>();
 
-    Sessions(final Parts parts, final Supplier<UUID> secrets) {
+    Sessions(final Parts parts, final Door door) {
         this.parts = parts;
-        this.secrets = secrets;
+        this.door = door;
     }
 
     /** Null if there is none. */
@@ -73,6 +77,10 @@ final class Sessions {
     }
 
     Optional<Answer> refusalOfSession() {
+        if (door.isCrowded.getAsBoolean()) {
+            return Optional.of(Refusal.TOO_MANY_SESSIONS.because("the node has " + byId.size()
+                    + " clients, and no room for the connections of another: give it more heap, or add a node"));
+        }
         final int ending = parts.types.values().stream()
                 .mapToInt(ClientRequests::endingSessions)
                 .sum();
@@ -85,7 +93,7 @@ final class Sessions {
     /** {@code canLast} says whether all nodes of the ring know sessions that outlive their node. */
     Answer open(final Call.OpenSession call, final Rights rights, final boolean canLast, final long nowNs) {
         final int version = Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION));
-        final UUID secret = secrets.get();
+        final UUID secret = door.secrets.get();
         if (call.timeoutMs() == null || !canLast) {
             return opened(add(secret.toString(), secret, rights, Optional.empty(), nowNs), version);
         }
@@ -117,9 +125,10 @@ final class Sessions {
                 || before.filter(known -> known.identity.epoch() >= id.epoch()).isPresent()) {
             return Refusal.OLD_EPOCH.because("the session has been resumed with this epoch, or a later one");
         }
+        final Optional<Answer> noRoom = before.isPresent() ? Optional.empty() : refusalOfSession();
         Optional.ofNullable(lastingByKey.get(identity.key())).ifPresent(known -> end(known, Visit.Ending.MOVED));
-        return refusalOfSession().or(() -> refusalOfLocks(call.locks().size())).orElseGet(() -> {
-            final ClientSession session = add(id.toString(), secrets.get(), rights, Optional.of(identity), nowNs);
+        return noRoom.or(() -> refusalOfLocks(call.locks().size())).orElseGet(() -> {
+            final ClientSession session = add(id.toString(), door.secrets.get(), rights, Optional.of(identity), nowNs);
             accesses.forEach(access -> session.owner.onUsed(access, rights));
             parts.resumptions.resume(call, session, session.visits.orElseThrow());
             return opened(session, Call.VERSION);
