@@ -41,6 +41,11 @@ public record Delivery(
         line.end(claim, how);
     }
 
+    /** What is needed to end the job. It keeps nothing alive that the queue may have dropped. */
+    public Delivery withoutValue() {
+        return new Delivery(claim, Bytes.of(new byte[0]), attempt, dueMs, () -> 0, "", verdict, line);
+    }
+
     public boolean isLost() {
         return !verdict.getNow(true);
     }

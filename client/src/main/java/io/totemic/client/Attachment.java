@@ -38,6 +38,9 @@ final class Attachment {
     private static final Duration OPENED_WITHIN = Duration.ofSeconds(2);
     private static final int BACKOFF_MAX = 5;
 
+    /** So that the pause after a round reaches 3.2 s, and a random time of as much again. */
+    private static final int DOUBLINGS_MAX = 5;
+
     /** The parts of a client that live in its session. */
     interface Listener {
 
@@ -76,6 +79,10 @@ final class Attachment {
     private Exchange opening;
     private int server;
     private int failedOpenings;
+
+    /** The attempts since the last session that have cost a node a handshake, or have found it full. */
+    private int burdensomeOpenings;
+
     private int denials;
     private boolean lacksQuorum;
     private long lastStatus;
@@ -161,6 +168,9 @@ final class Attachment {
             return failed.explanation();
         }
         if (answerOf(response) instanceof Answer.Checked checked) {
+            if (Boolean.TRUE.equals(checked.full())) {
+                return "it has no room for another client";
+            }
             return "it does not serve "
                     + Stream.concat(checked.absent().stream(), checked.unserved().stream())
                             .toList();
@@ -178,6 +188,7 @@ final class Attachment {
                     : new BoundHeartbeats(loop, this, session);
             lastStatus = 0;
             failedOpenings = 0;
+            burdensomeOpenings = 0;
             setServing(true);
             heartbeats.start();
             listener.onOpened();
@@ -194,7 +205,21 @@ final class Attachment {
         if (++failedOpenings == servers.size() && !isClosed && !firstSession.isCompletedExceptionally()) {
             Loop.LOG.warn("Still trying, because {}", obstacles());
         }
-        loop.after(failedOpenings % servers.size() == 0 ? PAUSE.multipliedBy(backoff()) : Duration.ZERO, this::open);
+        if (line.hasConnected()
+                || (answerOf(response) instanceof Answer.NotDone notDone && notDone.reason() == Reason.FULL)) {
+            burdensomeOpenings++;
+        }
+        loop.after(failedOpenings % servers.size() == 0 ? pauseAfterRound() : Duration.ZERO, this::open);
+    }
+
+    /** Clients that all come back at once must leave the nodes time for those that they have admitted. */
+    private Duration pauseAfterRound() {
+        final int rounds = burdensomeOpenings / servers.size();
+        if (rounds < 2) {
+            return PAUSE.multipliedBy(backoff());
+        }
+        final Duration least = PAUSE.multipliedBy(1L << Math.min(DOUBLINGS_MAX, rounds));
+        return least.plus(loop.transport.jitter(least));
     }
 
     /** A call to this state was refused for the moment, or is not answered. */
@@ -234,6 +259,7 @@ final class Attachment {
     }
 
     void onStatus(final Answer.Status status, final long sentNs) {
+        Optional.ofNullable(session).ifPresent(present -> present.wakeConsumers(status));
         listener.onStatus(status, sentNs, isAfterGap);
     }
 

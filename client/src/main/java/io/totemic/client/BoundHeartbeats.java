@@ -34,7 +34,7 @@ final class BoundHeartbeats implements Heartbeats {
         if (!isStopped) {
             final Duration wait = attachment.isServing() ? WAIT : Duration.ZERO;
             final long sentNs = loop.nowNs();
-            final List<Call> calls = List.of(new Call.Heartbeat(session.id, wait.toMillis()));
+            final List<Call> calls = List.of(session.heartbeat(wait));
             final var unused = new Exchange(loop, session.line, calls, wait.plus(Attachment.GRACE), response -> {
                 if (!isStopped) {
                     onResponse(response, sentNs);

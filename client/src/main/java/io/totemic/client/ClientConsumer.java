@@ -35,6 +35,9 @@ final class ClientConsumer {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
+    /** A consumer that has just had news waits so long for more, before it leaves the waiting to the heartbeats. */
+    private static final Duration RESTS_AFTER = Duration.ofMillis(250);
+
     final CompletableFuture<Void> over = new CompletableFuture<>();
 
     private final StateCalls calls;
@@ -146,6 +149,12 @@ final class ClientConsumer {
          */
         private boolean isConnected;
 
+        /** Whether the last call had no news, so that the next one waits until a heartbeat tells of some. */
+        private boolean isResting;
+
+        /** Whether a heartbeat has told of news since the last call for news was sent. */
+        private boolean isWoken;
+
         private long takings;
         private long after;
         private int running;
@@ -225,18 +234,35 @@ final class ClientConsumer {
                         hasWarned = false;
                         offered = wanted;
                         isAdded = true;
+                        session.addConsumer(number, this::wake);
                         attachment = session.attachmentTo(calls.state);
                     });
         }
 
+        private void wake() {
+            isResting = false;
+            isWoken = true;
+            isConnected = false;
+            take();
+        }
+
+        /** Null for as long as the node allows. */
+        private Long waitMs() {
+            if (!isConnected) {
+                return 0L;
+            }
+            return session.letsConsumersRest() ? RESTS_AFTER.toMillis() : null;
+        }
+
         /** The node holds the answer back until it has news. */
         void take() {
-            if (isAdded && endTaking == null && calls.attachment.isServing()) {
+            if (isAdded && !isResting && endTaking == null && calls.attachment.isServing()) {
+                isWoken = false;
                 final long mine = ++takings;
                 final Exchange taking = new Exchange(
                         loop,
                         session.line,
-                        List.of(new Call.TakeJobs(session.id, number, after, isConnected ? null : 0L)),
+                        List.of(new Call.TakeJobs(session.id, number, after, waitMs())),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
                         response -> {
                             if (mine == takings) {
@@ -250,6 +276,7 @@ final class ClientConsumer {
         private void stopTaking() {
             takings++;
             isConnected = false;
+            isResting = false;
             Optional.ofNullable(endTaking).ifPresent(Runnable::run);
             endTaking = null;
         }
@@ -261,6 +288,7 @@ final class ClientConsumer {
                     : null;
             isConnected = answer != null;
             if (answer instanceof Answer.Jobs news) {
+                isResting = session.letsConsumersRest() && !isWoken && news.last() == after;
                 after = news.last();
                 // An old offer may have overtaken the last one.
                 offered = news.slots();
@@ -341,6 +369,7 @@ final class ClientConsumer {
             lane.abort("the consumer has lost its jobs");
             verdicts.values().forEach(verdict -> verdict.complete(false));
             stopTaking();
+            session.removeConsumer(number);
             // Otherwise the jobs would wait for the end of the session, which waits for the holders of locks.
             session.send(List.of(new Call.StopConsumer(session.id, number)), Attachment.GRACE, response -> {});
         }

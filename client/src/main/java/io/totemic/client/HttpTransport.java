@@ -64,15 +64,18 @@ final class HttpTransport extends RealTimeTransport {
         /** Whether a lease may depend on it. */
         private final boolean isUrgent;
 
+        private final boolean isOpening;
+
         private HttpConnection connection;
         private boolean isAborted;
 
         private Sending(final List<Call> calls, final boolean isPinned) {
             final Call first = calls.get(0);
+            isOpening = first instanceof Call.OpenSession;
             isUrgent = first instanceof Call.Heartbeat
                     || (first instanceof Call.CheckStates && !isPinned)
                     || first instanceof Call.ResumeSession
-                    || first instanceof Call.OpenSession;
+                    || isOpening;
         }
 
         synchronized HttpConnection use(final HttpConnection next) {
@@ -117,6 +120,9 @@ final class HttpTransport extends RealTimeTransport {
          * client's. So the search for a node, which has little time, often needs no handshake.
          */
         private final Map<InetAddress, HttpConnection> spare = new ConcurrentHashMap<>();
+
+        /** The addresses with which a handshake is under way. */
+        private final Set<InetAddress> shaking = ConcurrentHashMap.newKeySet();
 
         /** Whether two connections to one address may reach different nodes. */
         private volatile boolean mayBeBalanced = names.size() == 1;
@@ -233,6 +239,10 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
+            // A node that is slow with the handshake of an earlier attempt would be slower still with two.
+            while (sending.isOpening && !server.mayBeBalanced && server.shaking.contains(to) && !sending.isAborted()) {
+                LockSupport.parkNanos(LOOKS_APART_NS);
+            }
             final HttpConnection spare = server.spare.get(to);
             if (spare != null && !spare.misses(node) && server.spare.remove(to, spare)) {
                 keep(spare);
@@ -263,20 +273,22 @@ final class HttpTransport extends RealTimeTransport {
             try {
                 fresh.connect(to, server.mayBeBalanced && node != 0 ? CONNECTED_WITHIN : Duration.ZERO);
                 hasConnected = true;
+                server.shaking.add(to);
                 final var unused = sending.take();
                 shakeHands(fresh);
+                if (sending.tryToUse(fresh)) {
+                    return fresh;
+                }
+                if (isAbandoned) {
+                    server.keepSpare(to, fresh);
+                } else {
+                    keep(fresh);
+                }
+                throw new SocketException("the batch was given up");
             } finally {
+                server.shaking.remove(to);
                 openings.onEnded(beganNs, System.nanoTime());
             }
-            if (sending.tryToUse(fresh)) {
-                return fresh;
-            }
-            if (isAbandoned) {
-                server.keepSpare(to, fresh);
-            } else {
-                keep(fresh);
-            }
-            throw new SocketException("the batch was given up");
         }
 
         /** Pauses for a moment, unless this batch may open a connection. */

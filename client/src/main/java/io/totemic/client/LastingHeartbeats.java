@@ -135,7 +135,7 @@ final class LastingHeartbeats implements Heartbeats {
 
     private void beat(final boolean mayWait) {
         final Duration wait = !mayWait ? Duration.ZERO : session.hasUsers() ? WAIT_OF_HOLDER : WAIT;
-        send(session.line, new Call.Heartbeat(session.id, wait.toMillis()), wait, (response, sentNs) -> {
+        send(session.line, session.heartbeat(wait), wait, (response, sentNs) -> {
             final Answer answer = Attachment.answerOf(response);
             if (answer instanceof Answer.Status status) {
                 onStatus(status, sentNs, wait);

@@ -230,6 +230,7 @@ final class Scout {
                     if (turn == own) {
                         onAnswer.accept(
                                 Attachment.answerOf(response) instanceof Answer.Checked checked
+                                                && checked.hasRoomForOneFrom(session.node)
                                         ? Optional.of(checked)
                                         : Optional.empty());
                     } else if (!isOwnLine) {

@@ -51,6 +51,7 @@ final class Search {
     private final List<Call> question;
     private final Consumer<Found> onFound;
     private final long beganNs;
+    private final long presentNode;
     private final Map<Probe, Exchange> open = new LinkedHashMap<>();
 
     /**
@@ -70,6 +71,7 @@ final class Search {
         this.onFound = onFound;
         question = List.of(new Call.CheckStates(session.states()));
         server = session.server;
+        presentNode = session.node;
         beganNs = loop.nowNs();
     }
 
@@ -151,6 +153,9 @@ final class Search {
     }
 
     private boolean isGoodEnough(final Answer.Checked node) {
+        if (!node.hasRoomForOneFrom(presentNode)) {
+            return false;
+        }
         if (!node.absent().isEmpty()) {
             return hasLasted(CHOOSY_FOR.multipliedBy(2));
         }

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -53,6 +54,10 @@ final class Session {
     /** The states of which it is a guest, each with a number that tells one attachment from a later one. */
     private final Map<StateName, Long> attached = new LinkedHashMap<>();
 
+
+    /** What wakes each consumer that the node has, by its number. */
+    private final Map<Long, Runnable> consumers = new TreeMap<>();
+
     private long epoch = 1;
     private long lastNumber;
     private int users;
@@ -89,6 +94,32 @@ final class Session {
     /** What calls to queues and topics name as their session; null if the node would refuse that field. */
     String idForWrites() {
         return version >= 2 ? id : null;
+    }
+
+    /** Whether heartbeats wait for the news of idle consumers. */
+    boolean letsConsumersRest() {
+        return version >= Call.RESTING_VERSION;
+    }
+
+    Call heartbeat(final Duration wait) {
+        return new Call.Heartbeat(id, wait.toMillis(), letsConsumersRest() ? List.copyOf(consumers.keySet()) : null);
+    }
+
+    /** {@code onNews} runs whenever a heartbeat says that this consumer should ask. */
+    void addConsumer(final long number, final Runnable onNews) {
+        consumers.put(number, onNews);
+    }
+
+    void removeConsumer(final long number) {
+        consumers.remove(number);
+    }
+
+    void wakeConsumers(final Answer.Status status) {
+        Objects.requireNonNullElse(status.consumers(), List.<Long>of()).stream()
+                .map(consumers::get)
+                .filter(Objects::nonNull)
+                .toList()
+                .forEach(Runnable::run);
     }
 
     long epoch() {

@@ -15,11 +15,29 @@ import org.junit.jupiter.api.Test;
 /** A node that never has jobs. */
 final class ClientConsumerTest {
 
-    private final PlayedNode node = new PlayedNode(Call.VERSION);
-    private final TotemicClient client = TotemicClient.over(node);
+    @Test
+    void shouldLeaveTheWaitingToTheHeartbeatsWhileItIsIdle() {
+        final PlayedNode node = new PlayedNode(Call.VERSION);
+        node.answers = call ->
+                call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+        TotemicClient.over(node).queue("mails", String.class).consume(1, job -> {});
+
+        node.runFor(Duration.ofMinutes(1));
+
+        assertThat(node.received(Call.TakeJobs.class)).hasSize(1);
+        assertThat(node.heartbeat.consumers())
+                .containsExactly(node.received(Call.TakeJobs.class).get(0).consumer());
+
+        node.due = node.heartbeat.consumers();
+        node.runFor(Duration.ofMillis(500));
+
+        assertThat(node.received(Call.TakeJobs.class)).extracting(Call.TakeJobs::waitMs).containsExactly(0L, 0L);
+    }
 
     @Test
     void shouldNotWaitForJobsInACallThatMayNeedANewConnection() {
+        final PlayedNode node = new PlayedNode(Call.RESTING_VERSION - 1);
+        final TotemicClient client = TotemicClient.over(node);
         node.answers = call -> {
             if (!(call instanceof Call.TakeJobs)) {
                 return new Answer.Done();

@@ -39,6 +39,11 @@ final class PlayedNode implements Transport {
 
     int openLines;
 
+    /** The last heartbeat, and the consumers that the answers to heartbeats list. */
+    Call.Heartbeat heartbeat;
+
+    List<Long> due;
+
     private final int version;
     private final TreeSet<Timer> timers =
             new TreeSet<>(Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
@@ -105,7 +110,8 @@ final class PlayedNode implements Transport {
 
     private Answer answer(final Call call) {
         if (call instanceof Call.Heartbeat) {
-            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null);
+            heartbeat = (Call.Heartbeat) call;
+            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null, due);
         }
         received.add(call);
         return call instanceof Call.OpenSession

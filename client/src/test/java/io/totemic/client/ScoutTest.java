@@ -32,7 +32,7 @@ final class ScoutTest {
 
     /** Heartbeats name the states twice a second. */
     private void hinder(final Duration time, final StateName... states) {
-        node.answers = call -> new Answer.Checked(1, List.of(), List.of(states));
+        node.answers = call -> new Answer.Checked(1, List.of(), List.of(states), null);
         for (long ms = 0; ms < time.toMillis(); ms += 500) {
             scout.onHindered(List.of(states));
             node.runFor(Duration.ofMillis(500));

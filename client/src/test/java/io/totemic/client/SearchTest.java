@@ -42,7 +42,7 @@ final class SearchTest {
         assertThat(node.received(Call.CheckStates.class)).hasSize(9);
         assertThat(node.lines).isEqualTo(3 + 1 + 1);
 
-        node.answers = call -> new Answer.Checked(2, List.of(), List.of());
+        node.answers = call -> new Answer.Checked(2, List.of(), List.of(), null);
         node.runFor(Duration.ofMillis(300));
         search.stop();
 

@@ -11,6 +11,8 @@ import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,14 +22,19 @@ import java.util.Optional;
 public final class ClientSite implements AutoCloseable {
     static final String TOKEN = "a-token-for-clients";
 
-    public final EmbeddedNode node =
-            EmbeddedNode.startAlone(ConfigFactory.parseString("totemic.clients.expected = on"));
+    public final EmbeddedNode node;
     final Identity authority = Identity.authority("authority");
     final Path directory;
     final ManagementSettings settings;
     final String url;
+    final int plainPort;
 
     public ClientSite(final Path directory) throws Exception {
+        this(directory, "");
+    }
+
+    ClientSite(final Path directory, final String moreSettings) throws Exception {
+        node = EmbeddedNode.startAlone(ConfigFactory.parseString("totemic.clients.expected = on\n" + moreSettings));
         this.directory = directory;
         authority.writeCertificate(directory.resolve("ca"));
         final Identity own = authority.issue("node", "EC");
@@ -37,7 +44,10 @@ public final class ClientSite implements AutoCloseable {
                 own.writeCertificate(directory.resolve("certificate")),
                 own.writeKey(directory.resolve("key")),
                 Optional.empty());
-        settings = ManagementSettings.at("127.0.0.1", 0)
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            plainPort = free.getLocalPort();
+        }
+        settings = ManagementSettings.at("127.0.0.1", plainPort)
                 .withAccess(new AccessSettings(Optional.of(https), Optional.empty(), false))
                 .withClientTokenFile(secret("clients", "\uFEFF" + TOKEN + "\r\n\r\nanother-token-for-clients\r\n"))
                 .withTokenFile(secret("operators", "a-token-for-operators"));

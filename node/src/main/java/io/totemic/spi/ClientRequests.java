@@ -7,6 +7,7 @@ package io.totemic.spi;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -46,6 +47,18 @@ public interface ClientRequests {
         }
     }
 
+    /** A consumer of a session, which may leave the waiting for its news to the heartbeats. */
+    interface Inbox {
+        /** A heartbeat has named the consumer. */
+        void onNamed(long nowNs);
+
+        /** Whether the client should ask for news. */
+        boolean isDue();
+
+        /** Whether there is news since the client has stopped asking. True only once for the same news. */
+        boolean takeAlarm();
+    }
+
     /** The state is of this type. Calls must take effect in the order in which they are made here. */
     Running make(Call.ToState call, OpenState state, Session session);
 
@@ -70,6 +83,11 @@ public interface ClientRequests {
     /** Only for a type that has a {@link Call.ToWatch}. {@code onChanged} may run on any thread. */
     default Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
         return Optional.empty();
+    }
+
+    /** The consumers of the session by their numbers. Only for a type that has consumers. */
+    default Map<Long, ? extends Inbox> inboxesOf(final Session session) {
+        return Map.of();
     }
 
     /** Whether the session waits for a state in one of these groups. */

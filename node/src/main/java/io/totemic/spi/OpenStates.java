@@ -18,6 +18,7 @@ public final class OpenStates {
     private record Handle(OpenState state, boolean isDurable) {}
 
     private final Map<String, List<Handle>> byGroup = new HashMap<>();
+    private long openings;
 
     /** What a second user of this group is told. */
     public static String openTwice(final String group) {
@@ -39,6 +40,7 @@ public final class OpenStates {
         final T state = opener.get();
         final Handle handle = new Handle(state, isDurable);
         byGroup.computeIfAbsent(group, absent -> new ArrayList<>(1)).add(handle);
+        openings++;
         state.whenStopped().thenRun(() -> remove(group, handle));
         return state;
     }
@@ -58,6 +60,11 @@ public final class OpenStates {
                 .map(Handle::state)
                 .filter(type::isInstance)
                 .map(type::cast);
+    }
+
+    /** Grows whenever a state is opened, so nobody needs to look for an absent one before that. */
+    public synchronized long openings() {
+        return openings;
     }
 
     public synchronized int size() {

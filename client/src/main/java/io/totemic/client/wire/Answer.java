@@ -82,8 +82,17 @@ public interface Answer {
         public static final SessionEnded HERE = new SessionEnded(null);
     }
 
-    /** The states that are not open on this node, and those that are open but do not serve. */
-    record Checked(long node, List<StateName> absent, List<StateName> unserved) implements Answer {}
+    /**
+     * The states that are not open on this node, and those that are open but do not serve.
+     *
+     * @param full true if the node has no room for another session; null if it has
+     */
+    record Checked(long node, List<StateName> absent, List<StateName> unserved, Boolean full) implements Answer {
+        /** Whether the node would take a session that is now on {@code present}. */
+        public boolean hasRoomForOneFrom(final long present) {
+            return node == present || !Boolean.TRUE.equals(full);
+        }
+    }
 
     /** All fields are null if nobody leads. */
     record Leading(String name, Place token, String value) implements Answer {
@@ -104,6 +113,7 @@ public interface Answer {
      *
      * @param unserved the states of a lasting session that do not serve on this node; null for none
      * @param lost the states that no longer have anything of that session; null for none
+     * @param consumers those that should ask for their news; null for none
      */
     record Status(
             long number,
@@ -113,7 +123,8 @@ public interface Answer {
             List<Changed> changes,
             List<Quiet> quiet,
             List<StateName> unserved,
-            List<StateName> lost)
+            List<StateName> lost,
+            List<Long> consumers)
             implements Answer {
 
         public Status {

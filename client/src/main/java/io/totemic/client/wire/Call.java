@@ -76,13 +76,16 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs a new version, and must be null unless it is used.
      */
-    int VERSION = 6;
+    int VERSION = 7;
 
     /** The first version with sessions that outlive their node, and with all that belongs to them. */
     int LASTING_VERSION = 4;
 
     /** The first version with the contexts and declarations of jobs, and with more ways to put and to end them. */
     int JOBS_VERSION = 5;
+
+    /** The first version whose heartbeats tell which consumers have news. */
+    int RESTING_VERSION = 7;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -383,7 +386,23 @@ public sealed interface Call {
         }
     }
 
-    record Heartbeat(String session, long waitMs) implements OfSession {}
+    record Heartbeat(String session, long waitMs, List<Long> consumers) implements OfSession {
+        public Heartbeat {
+            consumers = consumers == null
+                    ? null
+                    : Limits.checkedList(consumers, "consumers", Limits.CONSUMERS_IN_SESSION_MAX);
+        }
+
+        /** Of a client whose consumers each wait for their jobs themselves. */
+        public Heartbeat(final String session, final long waitMs) {
+            this(session, waitMs, null);
+        }
+
+        @Override
+        public int sinceVersion() {
+            return consumers == null ? 1 : RESTING_VERSION;
+        }
+    }
 
     /** Any node closes a lasting session in the states that the call names. */
     record CloseSession(String session, List<StateName> states) implements OfSession {

@@ -41,7 +41,6 @@ public final class Limits {
     public static final int LOCKS_IN_SESSION_MAX = 1_024;
     public static final int WATCHES_IN_SESSION_MAX = 256;
 
-    /** Each has a connection of its own. */
     public static final int CONSUMERS_IN_SESSION_MAX = 32;
 
     private Limits() {}

@@ -22,6 +22,7 @@ import io.totemic.spi.OpenState;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,6 +65,7 @@ final class ClientSession {
     private final Map<Long, Set<Bytes>> changes = new LinkedHashMap<>();
 
     private final QuietTimes quietTimes;
+    private final Inboxes inboxes;
     private final List<Parked> parked = new ArrayList<>();
     private Heartbeat heartbeat;
     private boolean hasLostState;
@@ -80,6 +82,7 @@ final class ClientSession {
             final ClientRequests.Session ofTypes,
             final Optional<Visit.Identity> lasting,
             final Watches allWatches,
+            final Collection<ClientRequests> types,
             final long nowNs) {
         this.id = id;
         owner = new SessionOwner(rights);
@@ -88,6 +91,7 @@ final class ClientSession {
         timeout = lasting.map(Visit.Identity::timeout).orElse(Limits.SESSION_TIMEOUT);
         this.allWatches = allWatches;
         quietTimes = new QuietTimes(allWatches, nowNs);
+        inboxes = new Inboxes(types, ofTypes);
         activeAtNs = nowNs;
         openedAtNs = nowNs;
     }
@@ -103,6 +107,7 @@ final class ClientSession {
             heartbeat.question.refuse(Refusal.HEARTBEAT_REPLACED, "a later heartbeat has replaced this one");
         }
         address = address.isEmpty() ? question.address().get() : address;
+        inboxes.onHeartbeat(call, nowNs);
         heartbeat = new Heartbeat(question, nowNs, nowNs + waitNs(call.waitMs()));
         activeAtNs = nowNs;
     }
@@ -244,7 +249,8 @@ final class ClientSession {
         }
         parked.removeIf(call -> call.question.isAnswered());
         if (heartbeat != null
-                && (isLeaving
+                && (inboxes.takeAlarms()
+                        || isLeaving
                         || nowNs - heartbeat.untilNs >= 0
                         || hasLostState
                         || (visits.isPresent() && !isServing)
@@ -264,7 +270,8 @@ final class ClientSession {
                             .orElse(null),
                     visits.map(all -> List.copyOf(all.lost()))
                             .filter(all -> !all.isEmpty())
-                            .orElse(null)));
+                            .orElse(null),
+                    inboxes.due()));
             heartbeat = null;
             hasLostState = false;
             activeAtNs = nowNs;

@@ -187,7 +187,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     .toList();
         }
         opening.removeIf(this::tryToMake);
-        watches.onTick();
+        watches.onTick(NodeServices.of(node).openStates().openings());
         running.onTick(nowNs);
         types.values().forEach(type -> type.onTick(nowNs));
         for (final ClientSession session : sessions.all()) {
@@ -371,7 +371,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private Answer admit(final Question question) {
         return question.call() instanceof Call.ResumeSession resume
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
-                : resumptions.check((Call.CheckStates) question.call());
+                : resumptions.check((Call.CheckStates) question.call(), sessions.refusalOfSession().isPresent());
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {

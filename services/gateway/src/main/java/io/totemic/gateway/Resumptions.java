@@ -47,7 +47,7 @@ final class Resumptions {
         return NodeServices.of(node).registry().reasonOf(Keeping.KEEPERS);
     }
 
-    Answer check(final Call.CheckStates call) {
+    Answer check(final Call.CheckStates call, final boolean isFull) {
         final Set<String> unserved = states.unservedGroups();
         final Map<Boolean, List<StateName>> areOpen = call.states().stream()
                 .collect(Collectors.partitioningBy(state -> states.find(state).isPresent()));
@@ -56,7 +56,8 @@ final class Resumptions {
                 areOpen.get(false),
                 areOpen.get(true).stream()
                         .filter(state -> unserved.contains(state.group()))
-                        .toList());
+                        .toList(),
+                isFull ? true : null);
     }
 
     /** The rights that the session has used on its earlier nodes, as far as it still has anything by them. */

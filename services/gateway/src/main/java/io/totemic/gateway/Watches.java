@@ -42,6 +42,11 @@ final class Watches {
     private final States states;
     private final Consumer<StateName> onChanged;
     private final Map<StateName, OfState> byState = new LinkedHashMap<>();
+
+    /** Those that were open at the last look. The others cost nothing until some state is opened. */
+    private final Map<StateName, OfState> ofOpenStates = new LinkedHashMap<>();
+
+    private long seenOpenings;
     private long bytes;
 
     /** {@code onChanged} receives the name of a state on any thread, and must lead to {@link #collect}. */
@@ -73,6 +78,7 @@ final class Watches {
             state.prefixLengths.computeIfPresent(watch.key.length(), (length, count) -> count == 1 ? null : count - 1);
         }
         if (state.byKey.isEmpty()) {
+            ofOpenStates.remove(watch.state);
             Optional.ofNullable(byState.remove(watch.state).followed)
                     .ifPresent(followed -> followed.subscription().close());
         }
@@ -83,9 +89,10 @@ final class Watches {
         return byState.get(state).notedAt;
     }
 
-    /** Follows the states that were opened since. */
-    void onTick() {
-        byState.forEach(this::follow);
+    /** Follows the states that were opened since. {@code openings} grows with each state that the node opens. */
+    void onTick(final long openings) {
+        new LinkedHashMap<>(openings == seenOpenings ? ofOpenStates : byState).forEach(this::follow);
+        seenOpenings = openings;
     }
 
     private void follow(final StateName name, final OfState state) {
@@ -94,7 +101,10 @@ final class Watches {
             collect(name);
             state.followed = states.follow(name, () -> onChanged.accept(name)).orElse(null);
             state.notedAt = Place.NONE;
-            if (state.followed != null) {
+            if (state.followed == null) {
+                ofOpenStates.remove(name);
+            } else {
+                ofOpenStates.put(name, state);
                 noteAll(state, Place.NONE);
             }
         }

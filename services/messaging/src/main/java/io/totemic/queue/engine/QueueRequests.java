@@ -174,6 +174,11 @@ final class QueueRequests implements ClientRequests {
     }
 
     @Override
+    public Map<Long, SessionConsumer> inboxesOf(final Session session) {
+        return consumers.getOrDefault(session, Map.of());
+    }
+
+    @Override
     public boolean dependsOnAny(final Session session, final Set<String> groups) {
         return consumersOf(session).values().stream().anyMatch(consumer -> groups.contains(consumer.group));
     }

@@ -11,6 +11,7 @@ import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
+import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,9 +29,10 @@ import java.util.concurrent.CompletableFuture;
  * A consumer that a node runs for a client. Each job and each loss is news with a number, which is sent until the
  * client asks for what follows it. The actors of the gateway and of the queue both call this.
  */
-final class SessionConsumer implements QueueSignal.Receiver {
+final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbox {
 
     private static final int PAGE_BYTES = 256 * 1024;
+    private static final int WITHDRAWN_MAX = 256;
 
     final ProxyQueue queue;
     final String group;
@@ -41,7 +43,18 @@ final class SessionConsumer implements QueueSignal.Receiver {
     final boolean isOfGuest;
 
     private final ProxyQueue.Consumption consumption;
+
+    /** The jobs that the client has not ended, without their unheard. */
     private final Map<Long, Delivery> open = new TreeMap<>();
+
+    /**
+     * Those that the client may not have received, with their values. Each is kept only while the queue has its claim, and so counts
+     * its bytes.
+     */
+    private final Map<Long, Delivery> unheard = new HashMap<>();
+
+    /** Lost jobs that the client seems never to have received. In case it has, it is still told of their loss. */
+    private final Set<Long> withdrawn = new HashSet<>();
 
     /** For each piece of news, the number of its job. A job itself has the number of its news. */
     private final TreeMap<Long, Long> news = new TreeMap<>();
@@ -61,6 +74,12 @@ final class SessionConsumer implements QueueSignal.Receiver {
     private long sentUpTo;
     private long askedAtNs;
     private boolean isStopped;
+
+    /** Whether the last answer had no news, after which a client may stop asking. */
+    private boolean isResting;
+
+    /** The client must hear of each change of its slots, because an old offer may have overtaken its last one. */
+    private boolean hasUntoldSlots;
 
     /**
      * Adds the consumer to its queue.
@@ -98,6 +117,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
     }
 
     synchronized void resize(final int newSlots) {
+        hasUntoldSlots |= slots != newSlots;
         slots = newSlots;
         consumption.resize(Math.max(0, slots - gone.size()));
     }
@@ -137,11 +157,25 @@ final class SessionConsumer implements QueueSignal.Receiver {
         }
         final Long known = brought.remove(delivery.claim());
         final long number = known == null ? lastNumber + 1 : known;
-        open.put(number, delivery);
+        open.put(number, delivery.withoutValue());
         if (known == null) {
+            unheard.put(number, delivery);
             announce(number);
         }
-        final var unused = delivery.verdict().thenRun(() -> announce(number));
+        final var unused = delivery.verdict().thenRun(() -> onClaimOver(number));
+    }
+
+    private synchronized void onClaimOver(final long job) {
+        if (unheard.remove(job) != null && job > sentUpTo) {
+            giveBack(job);
+        }
+        announce(job);
+    }
+
+    /** The client does not have this lost job, and will not get it, so its slot is free. */
+    private void giveBack(final long job) {
+        news.remove(job);
+        open.remove(job).end(JobEnd.RETURNED);
     }
 
     private synchronized void announce(final long job) {
@@ -154,13 +188,43 @@ final class SessionConsumer implements QueueSignal.Receiver {
     }
 
     private boolean isOpen(final long job) {
-        return open.containsKey(job) || gone.contains(job);
+        return open.containsKey(job) || gone.contains(job) || withdrawn.contains(job);
     }
 
     synchronized void onAsked(final long after, final long nowNs) {
         askedAtNs = nowNs;
-        news.headMap(Math.min(after, sentUpTo), true).clear();
+        isResting = false;
+        final Map<Long, Long> heard = news.headMap(Math.min(after, sentUpTo), true);
+        heard.keySet().forEach(unheard::remove);
+        heard.values().forEach(withdrawn::remove);
+        heard.clear();
+        for (final long sent : List.copyOf(news.headMap(sentUpTo, true).keySet())) {
+            if (open.containsKey(sent) && !unheard.containsKey(sent)) {
+                giveBack(sent);
+                if (withdrawn.size() < WITHDRAWN_MAX) {
+                    withdrawn.add(sent);
+                }
+            }
+        }
         news.values().removeIf(job -> !isOpen(job));
+    }
+
+    /** Counts as asking, unless the client has news that it does not fetch. */
+    @Override
+    public synchronized void onNamed(final long nowNs) {
+        askedAtNs = hasNews() ? askedAtNs : nowNs;
+    }
+
+    @Override
+    public synchronized boolean isDue() {
+        return hasNews() || hasUntoldSlots;
+    }
+
+    @Override
+    public synchronized boolean takeAlarm() {
+        final boolean isAlarm = isResting && hasNews();
+        isResting &= !isAlarm;
+        return isAlarm;
     }
 
     synchronized boolean hasNews() {
@@ -170,14 +234,18 @@ final class SessionConsumer implements QueueSignal.Receiver {
     synchronized Answer report() {
         final List<Answer.ClaimedJob> jobs = new ArrayList<>();
         final List<Long> lost = new ArrayList<>();
-        long last = news.isEmpty() ? lastNumber : 0;
+        long last = news.isEmpty() ? lastNumber : news.firstKey() - 1;
         long bytes = 0;
         for (final Map.Entry<Long, Long> item : news.entrySet()) {
             if (bytes >= PAGE_BYTES) {
                 break;
             }
+            final Delivery job = unheard.get(item.getKey());
+            if (job == null && open.containsKey(item.getKey())) {
+                // It was lost while this call waited. The next call gives it back, so this one must not pass it.
+                break;
+            }
             last = item.getKey();
-            final Delivery job = open.get(last);
             if (job != null) {
                 jobs.add(new Answer.ClaimedJob(
                         last,
@@ -194,6 +262,8 @@ final class SessionConsumer implements QueueSignal.Receiver {
             }
         }
         sentUpTo = Math.max(sentUpTo, last);
+        isResting = news.isEmpty();
+        hasUntoldSlots = false;
         return new Answer.Jobs(last, slots, jobs, lost);
     }
 
@@ -206,6 +276,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
         if (job == null) {
             return ending.getOrDefault(call.number(), CompletableFuture.completedFuture(false));
         }
+        unheard.remove(call.number());
         ending.values().removeIf(CompletableFuture::isDone);
         final CompletableFuture<Void> settled = isOfGuest
                 ? settling.computeIfAbsent(job.claim(), absent -> new CompletableFuture<>())
@@ -240,6 +311,7 @@ final class SessionConsumer implements QueueSignal.Receiver {
         consumption.close();
         open.forEach((number, job) -> job.end(isPlanned || number > sentUpTo ? JobEnd.RETURNED : JobEnd.ABANDONED));
         open.clear();
+        unheard.clear();
         news.clear();
     }
 }
