@@ -6,8 +6,10 @@ package io.totemic.systemtests;
 
 import io.totemic.systemtests.budget.BudgetScenario;
 import io.totemic.systemtests.clients.ClientsScenario;
+import io.totemic.systemtests.clients.CrowdScenario;
 import io.totemic.systemtests.clients.GreedyClientsScenario;
 import io.totemic.systemtests.clients.SessionsScenario;
+import io.totemic.systemtests.clients.StampedeScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
 import io.totemic.systemtests.keepers.KeepersScenario;
@@ -46,6 +48,8 @@ import picocli.CommandLine.Command;
             BudgetScenario.class,
             ClientsScenario.class,
             SessionsScenario.class,
+            CrowdScenario.class,
+            StampedeScenario.class,
             ClockStepScenario.class,
             DisksScenario.class,
             DnsScenario.class,

@@ -209,7 +209,7 @@ public final class ClientsScenario extends Scenario {
     }
 
     /** The histogram comes after a full collection. */
-    private static double liveHeapMib(final NodeProcess keeper) throws InterruptedException {
+    static double liveHeapMib(final NodeProcess keeper) throws InterruptedException {
         final String histogram = Commands.run(
                         List.of(
                                 System.getProperty("java.home") + "/bin/jcmd",

@@ -4,17 +4,22 @@
  */
 package io.totemic.systemtests.clients;
 
+import io.totemic.async.Deadline;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
+import io.totemic.systemtests.harness.ScenarioFailure;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Three daemons that keep, on an encrypted ring. They serve clients over TLS, with the {@link Credentials}. */
 public final class KeeperRing extends Ring {
     private static final int NODES = 3;
+    private static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
     private final Hosts hosts;
     private List<String> daemon = Commands.totemic("node");
@@ -57,6 +62,20 @@ public final class KeeperRing extends Ring {
                         "--https-certificate=" + Credentials.CERTIFICATE,
                         "--https-key=" + Credentials.KEY,
                         "--client-token-file=" + Credentials.TOKEN));
+    }
+
+    /** Waits until all keepers are on one ring, and say that they are ready. */
+    void awaitReady() throws InterruptedException {
+        awaitRing();
+        final Deadline deadline = Deadline.after(READY_WITHIN);
+        for (final int node : nodes()) {
+            final List<String> probe = new ArrayList<>(hosts.in(node));
+            probe.addAll(List.of("curl", "-sf", "-m", "5", "127.0.0.1:" + options().httpPort(node) + "/ready"));
+            while (Commands.status(probe) != 0) {
+                ScenarioFailure.unless(!deadline.isOver(), "keeper " + node + " is not ready");
+                Thread.sleep(250);
+            }
+        }
     }
 
     /** The URLs for clients. */

@@ -4,7 +4,6 @@
  */
 package io.totemic.systemtests.clients;
 
-import io.totemic.async.Deadline;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -32,7 +31,6 @@ public final class SessionsScenario extends Scenario {
     private static final int FIRST_PROCESS = 101;
     private static final int STOP_LIMIT_S = 45;
     private static final int WATCHER_BYTES_MAX = 50_000;
-    private static final Duration READY_WITHIN = Duration.ofMinutes(2);
 
     /** All hosts share this machine, so each fault waits until the last move and the compilers have left it room. */
     private static final Duration CALM = Duration.ofSeconds(15);
@@ -86,7 +84,7 @@ public final class SessionsScenario extends Scenario {
             Credentials.create(
                     ring.directory(), ring.nodes().stream().map(hosts::address).toList());
             ring.nodes().forEach(ring::startNode);
-            awaitReady();
+            ring.awaitReady();
             try {
                 play(ring.nodes().stream()
                         .map(node -> "https://" + ring.address(node))
@@ -126,7 +124,7 @@ public final class SessionsScenario extends Scenario {
             hosts.setCut(0, node, Namespaces.Cut.SILENT, true);
             Thread.sleep(CUT_FOR.toMillis());
             hosts.setCut(0, node, Namespaces.Cut.SILENT, false);
-            awaitReady();
+            ring.awaitReady();
             sayDone(node, "cut off");
         }
 
@@ -196,7 +194,7 @@ public final class SessionsScenario extends Scenario {
     private void restart(final int node, final String what) throws InterruptedException {
         Thread.sleep(DOWN_FOR.toMillis());
         ring.startNode(node);
-        awaitReady();
+        ring.awaitReady();
         sayDone(node, what);
     }
 
@@ -205,19 +203,6 @@ public final class SessionsScenario extends Scenario {
         report().say(
                         "keeper %d was %s, and is back; %d failures so far",
                         node, what, reported("FAILED").count());
-    }
-
-    private void awaitReady() throws InterruptedException {
-        ring.awaitRing();
-        final Deadline deadline = Deadline.after(READY_WITHIN);
-        for (final int node : ring.nodes()) {
-            final List<String> probe = new ArrayList<>(hosts.in(node));
-            probe.addAll(List.of("curl", "-sf", "-m", "5", "127.0.0.1:" + options.httpPort(node) + "/ready"));
-            while (Commands.status(probe) != 0) {
-                ScenarioFailure.unless(!deadline.isOver(), "keeper " + node + " is not ready");
-                Thread.sleep(250);
-            }
-        }
     }
 
     private NodeProcess start(final List<String> program) {

@@ -5,8 +5,10 @@
 package io.totemic.systemtests.harness;
 
 import java.io.BufferedReader;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A child process with one node. It takes commands on standard input and reports in lines that begin with
- * {@link #MARK}; what it writes to standard error is appended to a file.
+ * {@link #MARK}. What it writes to standard error is appended to a file, and its other output to a second one.
  */
 public final class NodeProcess {
 
@@ -78,13 +80,15 @@ public final class NodeProcess {
             throw new ScenarioFailure("node " + node + " cannot be started: " + failure.getMessage(), failure);
         }
         commands = process.outputWriter(StandardCharsets.US_ASCII);
-        final Thread reader = new Thread(this::read, "node-" + node);
+        final Thread reader = new Thread(() -> read(directory.resolve("node-" + node + ".out")), "node-" + node);
         reader.setDaemon(true);
         reader.start();
     }
 
-    private void read() {
-        try (BufferedReader output = process.inputReader(StandardCharsets.US_ASCII)) {
+    private void read(final Path unmarked) {
+        try (BufferedReader output = process.inputReader(StandardCharsets.US_ASCII);
+                PrintStream rest =
+                        new PrintStream(new FileOutputStream(unmarked.toFile(), true), true, StandardCharsets.UTF_8)) {
             for (String text = output.readLine(); text != null; text = output.readLine()) {
                 final List<String> words = List.of(text.split(" "));
                 if (words.size() >= 2 && words.get(0).equals(MARK)) {
@@ -94,6 +98,8 @@ public final class NodeProcess {
                         last.put(line.word(), line);
                         lines.notifyAll();
                     }
+                } else {
+                    rest.println(text);
                 }
             }
         } catch (final IOException ended) {
