@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.wire.ClientFolder;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.TlsSocket;
 import java.io.IOException;
@@ -46,6 +47,17 @@ public final class ClientBuilder {
     }
 
     /**
+     * A builder with the servers, the CA file and the token file of a folder for clients, as {@code totemic setup}
+     * writes it.
+     *
+     * @throws IllegalArgumentException if one of its files cannot be used
+     */
+    public static ClientBuilder ofFolder(final Path folder) {
+        final ClientFolder files = new ClientFolder(folder);
+        return new ClientBuilder(files.servers()).caFile(files.caFile()).tokenFile(files.tokenFile());
+    }
+
+    /**
      * The file with the token for clients. It is read again each second, so the token can be replaced.
      *
      * @throws IllegalArgumentException if it cannot be read, or has no token
@@ -63,14 +75,17 @@ public final class ClientBuilder {
     }
 
     /**
-     * Trusts the certificates in this PEM file instead of the authorities of the JDK.
+     * Trusts the certificates in this PEM file instead of the authorities of the JDK. It is read again for new
+     * connections, so it can be replaced.
      *
      * @throws IllegalArgumentException if it cannot be read, or has no certificate
      */
     public ClientBuilder caFile(final Path file) {
         try {
             return sslContext(TlsSocket.trusting(file));
-        } catch (final IOException | GeneralSecurityException e) {
+        } catch (final GeneralSecurityException e) {
+            throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+        } catch (final IOException e) {
             throw new IllegalArgumentException(file + " must be a readable certificate in PEM format: " + e, e);
         }
     }

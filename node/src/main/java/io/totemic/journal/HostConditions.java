@@ -18,6 +18,7 @@ public final class HostConditions {
     private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
     private volatile ClientBudget clients = new ClientBudget(0);
     private volatile Optional<NextStart> nextStart = Optional.empty();
+    private volatile Optional<ServedCertificate> certificate = Optional.empty();
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
@@ -57,6 +58,16 @@ public final class HostConditions {
     /** What is wrong with the files for the next start; empty if nothing is, or if the node has no files. */
     public Optional<NextStart> nextStart() {
         return nextStart;
+    }
+
+    /** The files for HTTPS were looked at. */
+    public void onCertificate(final ServedCertificate served) {
+        certificate = Optional.of(served);
+    }
+
+    /** Empty without HTTPS. */
+    public Optional<ServedCertificate> certificate() {
+        return certificate;
     }
 
     /** Sets the limit of {@link #clients()}; called before any client is served. */

@@ -6,16 +6,13 @@ package io.totemic.client.wire;
 
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
@@ -24,7 +21,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** The client's side of TLS, with the JDK alone, which is all that {@code totemic status} has. */
 @InternalApi
@@ -90,23 +87,28 @@ public final class TlsSocket {
         return socket;
     }
 
-    /** A context that trusts the certificates in this PEM file. */
+    /** A context that trusts the certificates that this PEM file has at the time of each handshake. */
     public static SSLContext trusting(final Path authorities) throws IOException, GeneralSecurityException {
-        final KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        try (InputStream file = Files.newInputStream(authorities)) {
-            for (final Certificate each :
-                    CertificateFactory.getInstance("X.509").generateCertificates(file)) {
-                store.setCertificateEntry(String.valueOf(store.size()), each);
+        final SSLContext context = SSLContext.getInstance("TLS");
+        try {
+            context.init(null, new TrustManager[] {new TrustedFile(authorities)}, null);
+        } catch (final IllegalArgumentException damaged) {
+            throw new CertificateException(damaged.getMessage(), damaged);
+        }
+        return context;
+    }
+
+    /** Why the certificate of a server was refused, and what to look at. */
+    public static String explain(final CertificateException refusal) {
+        for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateExpiredException) {
+                return "its certificate has expired, and must be renewed: " + cause.getMessage();
+            }
+            if (cause instanceof CertificateNotYetValidException) {
+                return "its certificate is not valid yet, or the clock of this host is wrong: " + cause.getMessage();
             }
         }
-        if (store.size() == 0) {
-            throw new CertificateException("the file has no certificate");
-        }
-        final TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        final SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+        return "its certificate must have its name, and come from an authority in the CA file of the client: "
+                + refusal.getMessage();
     }
 }

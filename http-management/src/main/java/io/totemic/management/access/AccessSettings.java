@@ -5,13 +5,14 @@
 package io.totemic.management.access;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /**
  * Whether there is HTTPS, and who may change something. Everybody who reaches a port may read.
  *
- * @param tokenFile whoever sends its content as a bearer token may change something
+ * @param tokenFile whoever sends one of its lines as a bearer token may change something
  * @param isWritable whether anything can be changed; {@code pekko.management.http.route-providers-read-only = false}
  *     allows that too
  * @param clientTokenFile each of its lines is a token that admits clients to locks, elections, maps, queues and topics,
@@ -51,13 +52,13 @@ public record AccessSettings(
      */
     public void check() {
         https.ifPresent(TlsEngines::contextOf);
-        final Optional<String> ofOperators = tokenFile.map(TokenFile::read);
+        final List<String> ofOperators = tokenFile.map(TokenFile::read).orElse(List.of());
         clientTokenFile.ifPresent(file -> {
             final ClientTokens ofClients = ClientTokens.read(file);
             if (!ofClients.mistakes().isEmpty()) {
                 throw new UnusableFileException(file, String.join("; ", ofClients.mistakes()));
             }
-            if (ofOperators.filter(ofClients.rightsByToken()::containsKey).isPresent()) {
+            if (ofOperators.stream().anyMatch(ofClients.rightsByToken()::containsKey)) {
                 throw new UnusableFileException(
                         file,
                         "clients need a token of their own, because that of " + tokenFile.orElseThrow()

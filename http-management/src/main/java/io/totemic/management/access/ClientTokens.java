@@ -5,10 +5,10 @@
 package io.totemic.management.access;
 
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.TokenLine;
 import io.totemic.gateway.Rights;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +28,6 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
-    private static final Pattern LIMIT = Pattern.compile("(name|read|write|states)=");
     private static final String ALL_NAMES = "*";
 
     /** Throws {@link UnusableFileException} if the file cannot be read. */
@@ -40,31 +39,20 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
         final Map<String, Rights> found = new LinkedHashMap<>();
         final Set<String> inDoubt = new HashSet<>();
         final List<String> mistakes = new ArrayList<>();
-        final List<String> lines = text.lines().toList();
         String lastToken = "";
-        for (int i = 0; i < lines.size(); i++) {
-            final List<String> words = Arrays.stream(lines.get(i).strip().split("\\s+"))
-                    .takeWhile(word -> !word.isEmpty() && !word.startsWith("#"))
-                    .toList();
-            if (words.isEmpty()) {
-                continue;
+        for (final TokenLine line : TokenLine.allIn(text)) {
+            if (!line.beginsWithLimit()) {
+                lastToken = line.token();
             }
-            if (LIMIT.matcher(words.get(0)).lookingAt()) {
-                // Such a word may also have the form of a token, and anybody could guess that one.
-                inDoubt.add(lastToken);
-                mistakes.add("line " + (i + 1) + ": limits must stand on the same line as their token");
-                continue;
-            }
-            lastToken = words.get(0);
             try {
-                require(TokenFile.TOKEN.matcher(words.get(0)).matches(), TokenFile.RULE);
-                final Rights rights = words.size() == 1 ? Rights.ALL : rightsOf(words.subList(1, words.size()));
+                line.mistake().ifPresent(mistake -> require(false, mistake));
+                final Rights rights = line.limits().isEmpty() ? Rights.ALL : rightsOf(line.limits());
                 require(
-                        found.computeIfAbsent(words.get(0), token -> rights).equals(rights),
+                        found.computeIfAbsent(line.token(), token -> rights).equals(rights),
                         "an earlier line gives this token other rights");
             } catch (final IllegalArgumentException mistake) {
-                inDoubt.add(words.get(0));
-                mistakes.add("line " + (i + 1) + ": " + mistake.getMessage());
+                inDoubt.add(lastToken);
+                mistakes.add(line + ": " + mistake.getMessage());
             }
         }
         if (found.isEmpty() && mistakes.isEmpty()) {

@@ -16,10 +16,10 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -31,20 +31,19 @@ import org.slf4j.Logger;
 
 /**
  * Recognises those who may change something. The files are read for each request, so what is withdrawn stops working
- * at once, also on open connections; a file that cannot be used admits nobody. Safe from any thread.
+ * at once, also on open connections; a file that cannot be used admits nobody. {@link AdmittedClients} has the rules for
+ * the tokens of clients. Safe from any thread.
  */
 @InternalApi
 public final class Credentials {
 
     private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     private static final String BEARER = "Bearer ";
-    private static final long CLIENT_TOKENS_NS = TimeUnit.SECONDS.toNanos(1);
-
-    private record Reading(ClientTokens tokens, long atNs) {}
 
     private final AccessSettings settings;
     private final Map<Path, String> complaints = new ConcurrentHashMap<>();
-    private volatile Reading ofClients = new Reading(ClientTokens.NONE, System.nanoTime() - CLIENT_TOKENS_NS);
+    private final AdmittedClients clients = new AdmittedClients(this::clientTokens, System::nanoTime);
+    private volatile List<String> mistakes = List.of();
 
     /** Those in the files of {@code settings}. */
     public Credentials(final AccessSettings settings) {
@@ -78,7 +77,7 @@ public final class Credentials {
         return bearerOf(request)
                 .flatMap(given -> settings.tokenFile()
                         .flatMap(file -> read(file, TokenFile::read))
-                        .filter(token -> isSame(given, token)))
+                        .filter(tokens -> tokens.stream().anyMatch(token -> isSame(given, token))))
                 .isPresent();
     }
 
@@ -86,30 +85,22 @@ public final class Credentials {
     public Optional<Rights> rightsOf(final HttpRequest request) {
         return bearerOf(request)
                 .filter(given -> isPrivate(request))
-                .flatMap(given -> clientTokens().rightsByToken().entrySet().stream()
-                        .filter(each -> isSame(given, each.getKey()))
-                        .map(Map.Entry::getValue)
-                        .findFirst());
+                .flatMap(clients::rightsOf);
     }
 
-    /** Requests of clients come too often to read the file more than once a second. */
-    private ClientTokens clientTokens() {
-        final Reading last = ofClients;
-        if (System.nanoTime() - last.atNs < CLIENT_TOKENS_NS) {
-            return last.tokens;
-        }
+    private Map<String, Rights> clientTokens() {
         final ClientTokens now = settings.clientTokenFile()
                 .flatMap(file -> read(file, ClientTokens::read))
                 .orElse(ClientTokens.NONE);
-        ofClients = new Reading(now, System.nanoTime());
         // A mistake in the line of one team must not cut off the others.
-        if (!now.mistakes().isEmpty() && !now.mistakes().equals(last.tokens.mistakes())) {
+        if (!now.mistakes().isEmpty() && !now.mistakes().equals(mistakes)) {
             LOG.warn(
                     "Some lines of {} admit no client: {}",
                     settings.clientTokenFile().orElseThrow(),
                     String.join("; ", now.mistakes()));
         }
-        return now;
+        mistakes = now.mistakes();
+        return now.rightsByToken();
     }
 
     private static Optional<byte[]> bearerOf(final HttpRequest request) {
@@ -119,7 +110,7 @@ public final class Credentials {
                 .map(header -> header.substring(BEARER.length()).getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isSame(final byte[] given, final String token) {
+    static boolean isSame(final byte[] given, final String token) {
         return MessageDigest.isEqual(given, token.getBytes(StandardCharsets.UTF_8));
     }
 

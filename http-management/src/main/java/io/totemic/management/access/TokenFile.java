@@ -4,32 +4,38 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.config.SmallFile;
+import io.totemic.client.wire.SavedText;
+import io.totemic.client.wire.TokenLine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
-/** Reads a bearer token. Source: RFC 6750, section 2.1. */
+/** Reads the files with the tokens that a node admits. */
 final class TokenFile {
-
-    static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
-    static final String RULE = "a token must be 16 to 1024 letters, digits and . _ ~ + / = -";
 
     private TokenFile() {}
 
-    /** The token, without white space around it; throws {@link UnusableFileException}. */
-    static String read(final Path file) {
-        return checked(file, textOf(file).strip());
+    /** The tokens of operators, of which there are two during a replacement; throws {@link UnusableFileException}. */
+    static List<String> read(final Path file) {
+        final List<TokenLine> lines = TokenLine.allIn(textOf(file));
+        if (lines.isEmpty()) {
+            throw new UnusableFileException(file, "it has no token");
+        }
+        try {
+            return lines.stream().map(TokenFile::withoutLimits).toList();
+        } catch (final IllegalArgumentException mistake) {
+            throw new UnusableFileException(file, mistake.getMessage());
+        }
     }
 
-    private static String checked(final Path file, final String token) {
-        if (!TOKEN.matcher(token).matches()) {
-            throw new UnusableFileException(file, RULE);
+    private static String withoutLimits(final TokenLine line) {
+        final String token = line.checkedToken();
+        if (!line.limits().isEmpty()) {
+            throw new IllegalArgumentException("a token for operators has no blanks and no limits, see " + line);
         }
         return token;
     }
@@ -44,7 +50,7 @@ final class TokenFile {
                         file,
                         "its mode is " + PosixFilePermissions.toString(mode) + ", must give other users no access");
             }
-            return new String(SmallFile.read(file), StandardCharsets.UTF_8).replace("\uFEFF", "");
+            return SavedText.decode(SavedText.read(file));
         } catch (final IOException unreadable) {
             throw new UnusableFileException(file, unreadable);
         }

@@ -14,6 +14,7 @@ import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.JournalPage;
 import io.totemic.journal.RingMeter;
 import io.totemic.journal.RingMeter.Counter;
+import io.totemic.journal.ServedCertificate;
 import io.totemic.membership.core.StateName;
 import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.message.OrfToken;
@@ -55,6 +56,7 @@ public final class NodeMetrics {
         metrics.clients();
         ClientMetrics.addTo(metrics.families, sources.clients());
         metrics.nextStart();
+        metrics.certificate();
         return metrics.families.all();
     }
 
@@ -270,6 +272,19 @@ public final class NodeMetrics {
                 "1 if a restart with the files on disk would have this outcome, otherwise 0.",
                 "outcome",
                 outcomes);
+    }
+
+    private void certificate() {
+        final Optional<ServedCertificate> served = sources.host().certificate();
+        families.gauge(
+                "certificate_expiry_timestamp_seconds",
+                "When the first certificate in the chain for HTTPS expires; absent without HTTPS.",
+                served.map(each -> Map.of(Labels.EMPTY, (double) each.expiry().getEpochSecond()))
+                        .orElse(Map.of()));
+        families.gauge(
+                "certificate_expiring",
+                "1 if that certificate has less than 30 days and less than a fifth of its life left, otherwise 0.",
+                isOne(served.filter(ServedCertificate::isExpiring).isPresent()));
     }
 
     private static int isOne(final boolean condition) {
