@@ -7,12 +7,21 @@ package io.totemic.management;
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.journal.HostConditions;
+import io.totemic.management.status.RolloutReadiness;
 import io.totemic.membership.core.StateName;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.NodeResources;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -26,22 +35,36 @@ import org.apache.pekko.management.javadsl.HealthChecks;
 /**
  * {@code GET /ready}: 200 while the node lacks nothing on its host, is on a synchronised ring and all its replicas
  * serve, else 503. {@code GET /alive}: 200 as long as the ring loop responds. Both also need the checks that the
- * application has registered with Pekko Management.
+ * application has registered with Pekko Management. {@code GET /ready?for=rollout} also needs {@link RolloutReadiness}.
  */
 final class HealthRoutes extends AllDirectives {
 
     private static final String SYNCHRONISING = "the members of the ring have not finished their synchronisation";
 
+    private record Ring(ClusterView view, SortedMap<String, List<GroupMember>> directory) {}
+
     private final ViewQuestion question;
     private final Replicas replicas;
     private final HostConditions host;
     private final HealthChecks checks;
+    private final Supplier<CompletionStage<SortedMap<String, List<GroupMember>>>> groups;
+    private final RolloutReadiness rollout = new RolloutReadiness();
 
     HealthRoutes(
             final ActorSystem<?> system,
             final ViewQuestion question,
             final Replicas replicas,
             final HostConditions host) {
+        this(system, question, replicas, host, () -> CompletableFuture.completedFuture(new TreeMap<>()));
+    }
+
+    HealthRoutes(
+            final ActorSystem<?> system,
+            final ViewQuestion question,
+            final Replicas replicas,
+            final HostConditions host,
+            final Supplier<CompletionStage<SortedMap<String, List<GroupMember>>>> groups) {
+        this.groups = groups;
         this.host = host;
         this.question = Objects.requireNonNull(question, "question");
         this.replicas = Objects.requireNonNull(replicas, "replicas");
@@ -52,38 +75,73 @@ final class HealthRoutes extends AllDirectives {
 
     Route routes() {
         return concat(
-                path("ready", () -> get(() -> answer(checks.readyResult(), this::ready))),
+                path("ready", () -> get(() -> parameterOptional("for", this::readyFor))),
                 path("alive", () -> get(() -> answer(checks.aliveResult(), HealthRoutes::alive))));
+    }
+
+    private Route readyFor(final Optional<String> purpose) {
+        if (purpose.isEmpty()) {
+            return answer(checks.readyResult(), (view, failedCheck) -> ready(view, failedCheck, () -> ""));
+        }
+        if (!purpose.get().equals("rollout")) {
+            return complete(
+                    JsonAnswers.error(StatusCodes.BAD_REQUEST, "for is " + purpose.get() + ", must be rollout"));
+        }
+        return completeWithFuture(failureOf(checks.readyResult())
+                .thenCompose(failedCheck ->
+                        question.ask(this::ring, ring -> ready(ring.view, failedCheck, () -> rolloutProblem(ring)))));
+    }
+
+    /** The directory is read after the view, so it has the states of all members of that ring. */
+    private CompletionStage<Ring> ring() {
+        return question.view().thenCompose(view -> groups.get().thenApply(directory -> new Ring(view, directory)));
+    }
+
+    private String rolloutProblem(final Ring ring) {
+        final NodeResources resources = NodeResources.of(replicas);
+        if (resources.users().isLeaving()) {
+            return "the node is stopping";
+        }
+        // The keeper may have opened a state since the replicas were last looked at, and that does not serve yet.
+        final List<Replicas.Status> serving =
+                replicas.status().stream().filter(Replicas.Status::isServing).toList();
+        return rollout.obstacle(
+                ring.view,
+                resources.registry().keeping().isKeeper()
+                        ? RolloutReadiness.unopened(ring.directory, serving)
+                        : Set.of(),
+                resources.registry().sickNodes());
     }
 
     private Route answer(
             final CompletionStage<CheckResult> checked, final BiFunction<ClusterView, String, HttpResponse> answer) {
-        return completeWithFuture(checked.handleAsync(
-                        (result, thrown) ->
-                                thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()),
-                        Runnable::run)
-                .thenCompose(failedCheck -> question.ask(view -> answer.apply(view, failedCheck))));
+        return completeWithFuture(
+                failureOf(checked).thenCompose(failedCheck -> question.ask(view -> answer.apply(view, failedCheck))));
     }
 
-    private HttpResponse ready(final ClusterView view, final String failedCheck) {
+    private static CompletionStage<String> failureOf(final CompletionStage<CheckResult> checked) {
+        return checked.handleAsync(
+                (result, thrown) -> thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()),
+                Runnable::run);
+    }
+
+    /** {@code lastProblem} is asked only if there is no other. */
+    private HttpResponse ready(final ClusterView view, final String failedCheck, final Supplier<String> lastProblem) {
         final StateName state = view.membership().state();
         final TreeMap<String, String> notServing = new TreeMap<>();
         replicas.status().stream()
                 .filter(replica -> !replica.isServing())
                 .forEach(replica -> notServing.put(replica.group(), replica.reason()));
         final String problem = host.problem();
+        final boolean serves =
+                view.isSynchronised() && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty();
         final boolean isSynchronising = state == StateName.OPERATIONAL && !view.isSynchronised();
-        return view.isSynchronised() && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty()
+        final String ringProblem = serves ? lastProblem.get() : isSynchronising ? SYNCHRONISING : "";
+        return serves && ringProblem.isEmpty()
                 ? JsonAnswers.of(StatusCodes.OK, new HealthView("ready", state.name()))
                 : JsonAnswers.of(
                         StatusCodes.SERVICE_UNAVAILABLE,
-                        new HealthView(
-                                "not ready",
-                                state.name(),
-                                notServing,
-                                failedCheck,
-                                problem,
-                                isSynchronising ? SYNCHRONISING : ""));
+                        new HealthView("not ready", state.name(), notServing, failedCheck, problem, ringProblem));
     }
 
     private static HttpResponse alive(final ClusterView view, final String failedCheck) {

@@ -16,7 +16,7 @@ import java.util.Map;
  * @param notServing for the group of each replica on the node that does not serve, the reason; omitted if there is none
  * @param failedCheck what a check of the application reports; omitted if all have passed
  * @param hostProblem what the node lacks on its host, such as its port; omitted if it lacks nothing
- * @param ringProblem why a ring in state OPERATIONAL does not serve; omitted if it does
+ * @param ringProblem why a ring in state OPERATIONAL does not serve, or a rollout must wait; omitted otherwise
  */
 @JsonPropertyOrder({"status", "state", "notServing", "failedCheck", "hostProblem", "ringProblem"})
 public record HealthView(
