@@ -26,11 +26,7 @@ spec:
         - name: shop
           image: shop:1
           env:
-            # A session lives on one keeper, so clients name the pods instead of the service.
-            - name: TOTEMIC_SERVERS
-              value: https://totemic-0.totemic:7627,https://totemic-1.totemic:7627,https://totemic-2.totemic:7627
-            - {name: TOTEMIC_TOKENFILE, value: /run/totemic-client/client-token}
-            - {name: TOTEMIC_CAFILE, value: /run/totemic-client/ca.crt}
+            - {name: TOTEMIC_CLIENT_FOLDER, value: /run/totemic-client}
           ports:
             - {name: http, containerPort: 8080}
           readinessProbe:
@@ -45,4 +41,4 @@ spec:
             - {name: client, mountPath: /run/totemic-client, readOnly: true}
       volumes:
         - name: client
-          secret: {secretName: totemic-client, defaultMode: 0440}
+          secret: {secretName: totemic-clients, defaultMode: 0440}

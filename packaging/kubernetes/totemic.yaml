@@ -1,49 +1,5 @@
 # Three keepers. docs/operate/kubernetes.md says how to build the image and create the secrets.
 apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: totemic
-data:
-  # A node finds its entry by the name of its pod.
-  corosync.conf: |
-    totem {
-        version: 2
-        cluster_name: totemic
-        keyfile: /tmp/authkey
-    }
-    totemic {
-        keep: yes
-        silence: 900
-    }
-    nodelist {
-        node {
-            nodeid: 1
-            name: totemic-0
-            ring0_addr: totemic-0.totemic
-        }
-        node {
-            nodeid: 2
-            name: totemic-1
-            ring0_addr: totemic-1.totemic
-        }
-        node {
-            nodeid: 3
-            name: totemic-2
-            ring0_addr: totemic-2.totemic
-        }
-    }
-    quorum {
-        provider: corosync_votequorum
-    }
-    system {
-        state_dir: /var/lib/totemic
-    }
-    logging {
-        to_stderr: yes
-        to_syslog: no
-    }
----
-apiVersion: v1
 kind: Service
 metadata:
   name: totemic
@@ -75,9 +31,8 @@ metadata:
 spec:
   serviceName: totemic
   replicas: 3
+  # No keeper is ready alone, so all must start at once.
   podManagementPolicy: Parallel
-  # A keeper without maps is ready on a ring of its own too. The others need this time to find it in DNS.
-  minReadySeconds: 90
   selector:
     matchLabels:
       app.kubernetes.io/name: totemic
@@ -115,11 +70,13 @@ spec:
             - sh
             - -ec
             - |
-              install -m 0400 /run/totemic/authkey /tmp/authkey
-              exec /opt/totemic/totemic node --config /etc/corosync/corosync.conf --http 0.0.0.0:7626 \
-                --https 0.0.0.0:7627 --https-certificate /run/totemic/tls.crt --https-key /run/totemic/tls.key \
-                --http-token-file /run/totemic/operator-token --http-writable \
-                --client-token-file /run/totemic-client/client-token
+              install -m 0400 "/run/totemic/$POD/authkey" /etc/corosync/authkey
+              ln -sf "/run/totemic/$POD/corosync.conf" /etc/corosync/
+              exec /opt/totemic/totemic node --folder "/run/totemic/$POD" --http 0.0.0.0:7626
+          env:
+            - name: POD
+              valueFrom: {fieldRef: {fieldPath: metadata.name}}
+            - {name: STATE_DIRECTORY, value: /var/lib/totemic}
           ports:
             - {name: totem, containerPort: 5405, protocol: UDP}
             - {name: management, containerPort: 7626}
@@ -133,13 +90,14 @@ spec:
             httpGet: {path: /alive, port: management}
             periodSeconds: 10
             timeoutSeconds: 3
-          # Nobody is ready while a ring forms; the threshold outlasts that.
+          # A new pod is ready when the next may be stopped. Nobody is ready while a ring forms; the threshold outlasts
+          # that.
           readinessProbe:
-            httpGet: {path: /ready, port: management}
+            httpGet: {path: "/ready?for=rollout", port: management}
             periodSeconds: 2
             timeoutSeconds: 3
             failureThreshold: 5
-          # No limit on the processor: a throttled node holds up the token for all. Memory includes both emptyDirs.
+          # No limit on the processor: a throttled node holds up the token for all. Memory includes the emptyDirs.
           resources:
             requests: {cpu: 500m, memory: 768Mi}
             limits: {memory: 768Mi}
@@ -148,19 +106,23 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
-            - {name: configuration, mountPath: /etc/corosync, readOnly: true}
-            - {name: key, mountPath: /run/totemic, readOnly: true}
-            - {name: client, mountPath: /run/totemic-client, readOnly: true}
+            - {name: folder-0, mountPath: /run/totemic/totemic-0, readOnly: true}
+            - {name: folder-1, mountPath: /run/totemic/totemic-1, readOnly: true}
+            - {name: folder-2, mountPath: /run/totemic/totemic-2, readOnly: true}
+            - {name: key, mountPath: /etc/corosync}
             - {name: state, mountPath: /var/lib/totemic}
             - {name: shared-memory, mountPath: /dev/shm}
             - {name: temporary, mountPath: /tmp}
       volumes:
-        - name: configuration
-          configMap: {name: totemic}
+        # All pods have the same volumes, so each mounts the folders of all hosts, and uses its own.
+        - name: folder-0
+          secret: {secretName: totemic-0, defaultMode: 0440}
+        - name: folder-1
+          secret: {secretName: totemic-1, defaultMode: 0440}
+        - name: folder-2
+          secret: {secretName: totemic-2, defaultMode: 0440}
         - name: key
-          secret: {secretName: totemic, defaultMode: 0440}
-        - name: client
-          secret: {secretName: totemic-client, defaultMode: 0440}
+          emptyDir: {medium: Memory, sizeLimit: 1Mi}
         - name: shared-memory
           emptyDir: {medium: Memory, sizeLimit: 64Mi}
         - name: temporary

@@ -17,6 +17,8 @@ import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.JavaProcess;
 import io.totemic.daemon.recorder.BlackboxCommand;
+import io.totemic.daemon.setup.RenewCommand;
+import io.totemic.daemon.setup.SetupCommand;
 import io.totemic.daemon.shell.LockCommand;
 import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.daemon.state.DataCommand;
@@ -58,6 +60,8 @@ public final class Daemon implements Runnable {
             "state",
             "data",
             "lock",
+            "setup",
+            "renew",
             "keygen",
             "rekey",
             "supervise",
@@ -94,6 +98,8 @@ public final class Daemon implements Runnable {
             case "state" -> new StateCommand();
             case "data" -> new DataCommand();
             case "lock" -> new LockCommand();
+            case "setup" -> new SetupCommand();
+            case "renew" -> new RenewCommand();
             case "keygen" -> new KeygenCommand();
             case "rekey" -> new RekeyCommand();
             case "supervise" -> new SuperviseCommand();

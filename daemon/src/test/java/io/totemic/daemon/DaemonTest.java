@@ -28,6 +28,8 @@ class DaemonTest {
                         "state",
                         "data",
                         "lock",
+                        "setup",
+                        "renew",
                         "keygen",
                         "rekey",
                         "supervise",

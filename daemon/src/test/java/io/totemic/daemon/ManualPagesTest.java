@@ -77,7 +77,7 @@ final class ManualPagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"doctor", "lock", "node", "rekey", "supervise"})
+    @ValueSource(strings = {"doctor", "lock", "node", "rekey", "renew", "setup", "supervise"})
     void shouldDescribeTheOptionsOfTheOtherCommands(final String command) throws IOException {
         final String fromThere = page("totemic").split("\n\\.SS totemic " + command + "\n", 2)[1];
         final String section = fromThere.split("\n\\.S[SH] ", 2)[0];

@@ -4,10 +4,14 @@
  */
 package io.totemic.daemon.node;
 
+import io.totemic.client.wire.SavedText;
+import io.totemic.daemon.setup.HostFolder;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -43,6 +47,31 @@ final class AccessOptions {
 
     @Option(names = "--http-writable", description = "Allow changes with the token or a client certificate.")
     private boolean isWritable;
+
+    /**
+     * Takes what was not given from the folder. Its token for operators allows changes; with other credentials, that
+     * needs {@code --http-writable}.
+     *
+     * @throws IllegalArgumentException if it is no folder of a host
+     */
+    void completeFrom(final HostFolder folder) {
+        https = https == null ? addressIn(folder) : https;
+        certificate = Objects.requireNonNullElse(certificate, folder.certificate());
+        key = Objects.requireNonNullElse(key, folder.key());
+        isWritable |= tokenFile == null && clientAuthorities == null;
+        tokenFile = Objects.requireNonNullElse(tokenFile, folder.operatorTokens());
+        clientTokenFile = Objects.requireNonNullElse(clientTokenFile, folder.clientTokens());
+    }
+
+    private static String addressIn(final HostFolder folder) {
+        try {
+            return SavedText.decode(SavedText.read(folder.httpsAddress())).strip();
+        } catch (final IOException unreadable) {
+            throw new IllegalArgumentException(
+                    "--folder must be a readable folder of a host, as totemic setup writes it: " + unreadable,
+                    unreadable);
+        }
+    }
 
     /**
      * The settings; no file is read.

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.node;
 
+import io.totemic.daemon.setup.HostFolder;
 import io.totemic.management.ManagementSettings;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -33,10 +34,15 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Option(
             names = {"--config", "-c"},
-            required = true,
             paramLabel = "FILE",
             description = "Configuration file in the format of corosync.conf.")
     private Path configFile;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "Folder of this host from totemic setup. Its files stand in for options that are not given.")
+    private Path folder;
 
     @Option(
             names = "--node-id",
@@ -75,7 +81,8 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         if (isCheck) {
             final CommandLine commandLine = specification.commandLine();
-            return new NodeCheck(configFile, nodeId, start().http().access())
+            final NodeStart start = start();
+            return new NodeCheck(start.configFile(), nodeId, start.http().access())
                     .run(commandLine.getOut(), commandLine.getErr());
         }
         return start().run();
@@ -83,12 +90,24 @@ public final class NodeCommand implements Callable<Integer> {
 
     /** The settings from the command line. */
     NodeStart start() {
+        if (configFile == null && folder == null) {
+            throw new CommandLine.ParameterException(
+                    specification.commandLine(), "Missing required option: '--config=FILE' or '--folder=DIR'");
+        }
         final ManagementSettings httpSettings;
         try {
+            if (folder != null) {
+                access.completeFrom(new HostFolder(folder));
+            }
             httpSettings = ManagementSettings.parse(http).withAccess(access.settings());
         } catch (final IllegalArgumentException mistake) {
             throw new CommandLine.ParameterException(specification.commandLine(), mistake.getMessage());
         }
-        return new NodeStart(configFile, nodeId, httpSettings, traceFile, service);
+        return new NodeStart(
+                configFile == null ? new HostFolder(folder).config() : configFile,
+                nodeId,
+                httpSettings,
+                traceFile,
+                service);
     }
 }

@@ -5,23 +5,24 @@
 package io.totemic.daemon.node;
 
 import io.totemic.Instrumentation;
+import io.totemic.client.wire.ClientFolder;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.setup.Authority;
 import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
-import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,14 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.x509.Extension;
-import org.bouncycastle.asn1.x509.GeneralName;
-import org.bouncycastle.asn1.x509.GeneralNames;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -73,7 +66,7 @@ public final class ShellWarmUpCommand implements Callable<Integer> {
     private int serve(final Path directory) throws Exception {
         final Path token = Files.writeString(
                 Files.createTempFile(directory, "token", ""), UUID.randomUUID().toString());
-        final HttpsSettings https = certify(directory);
+        final HttpsSettings https = certify(directory, new ClientFolder(directory));
         final ClusterConfig config = ClusterConfig.fromText(
                 WarmUpCommand.text(directory, WarmUpCommand.freePort()) + "totemic {\n keep: yes\n}\n");
         final RunningNode keeper = RunningNode.start(
@@ -86,10 +79,7 @@ public final class ShellWarmUpCommand implements Callable<Integer> {
         final ProcessBuilder builder = new ProcessBuilder(client).inheritIO();
         builder.environment().keySet().removeIf(name -> name.startsWith("TOTEMIC_"));
         builder.environment()
-                .putAll(Map.of(
-                        "TOTEMIC_SERVERS", "https://127.0.0.1:" + https.port(),
-                        "TOTEMIC_TOKEN_FILE", token.toString(),
-                        "TOTEMIC_CA_FILE", directory.resolve("certificate").toString()));
+                .putAll(Map.of(ClientFolder.VARIABLE, directory.toString(), "TOTEMIC_TOKEN_FILE", token.toString()));
         try {
             final Process process = builder.start();
             if (process.waitFor(DEADLINE_S, TimeUnit.SECONDS)) {
@@ -102,38 +92,24 @@ public final class ShellWarmUpCommand implements Callable<Integer> {
         }
     }
 
-    /** With RSA, as in the manual. The key exchange loads most of what other kinds of keys need. */
-    private static HttpsSettings certify(final Path directory) throws Exception {
+    /** With RSA for the keeper and EC for its authority, so that the archive has the classes for both. */
+    private static HttpsSettings certify(final Path directory, final ClientFolder clients) throws Exception {
         final KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2048);
         final KeyPair keys = generator.generateKeyPair();
-        final X500Name name = new X500Name("CN=warm-up");
-        final X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(
-                        name,
-                        BigInteger.ONE,
-                        Date.from(Instant.now().minusSeconds(DEADLINE_S)),
-                        Date.from(Instant.now().plusSeconds(2 * DEADLINE_S)),
-                        name,
-                        keys.getPublic())
-                .addExtension(
-                        Extension.subjectAlternativeName,
-                        false,
-                        new GeneralNames(new GeneralName(GeneralName.iPAddress, "127.0.0.1")))
-                .build(new JcaContentSignerBuilder("SHA256withRSA").build(keys.getPrivate()));
+        final Instant now = Instant.now();
+        final Authority authority = Authority.create(now);
+        final X509Certificate certificate =
+                authority.certify(keys.getPublic(), List.of("127.0.0.1"), now, now.plus(Duration.ofDays(1)));
+        Files.writeString(clients.caFile(), Authority.pemOf(authority.certificate()));
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Files.writeString(clients.serversFile(), "https://127.0.0.1:" + free.getLocalPort());
             return new HttpsSettings(
                     "127.0.0.1",
                     free.getLocalPort(),
-                    write(directory.resolve("certificate"), certificate),
-                    write(Files.createTempFile(directory, "key", ""), keys.getPrivate()),
+                    Files.writeString(directory.resolve("certificate"), Authority.pemOf(certificate)),
+                    Files.writeString(Files.createTempFile(directory, "key", ""), Authority.pemOf(keys.getPrivate())),
                     Optional.empty());
         }
-    }
-
-    private static Path write(final Path file, final Object content) throws IOException {
-        try (JcaPEMWriter writer = new JcaPEMWriter(Files.newBufferedWriter(file))) {
-            writer.writeObject(content);
-        }
-        return file;
     }
 }

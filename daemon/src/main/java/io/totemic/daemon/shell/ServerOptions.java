@@ -6,17 +6,26 @@ package io.totemic.daemon.shell;
 
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.ClientFolder;
 import io.totemic.daemon.process.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options with which a command becomes a client. Their variables are those that the Spring starter reads. */
 final class ServerOptions {
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            defaultValue = "${env:" + ClientFolder.VARIABLE + "}",
+            description = "The clients' folder from totemic setup; by default $" + ClientFolder.VARIABLE + ".")
+    private Path folder;
+
     @Option(
             names = {"--servers", "--node"},
             paramLabel = "URLS",
@@ -72,8 +81,12 @@ final class ServerOptions {
         if (words.stream().limit(words.size() - passedOn).anyMatch(word -> word.contains("\uFFFD"))) {
             throw new IllegalArgumentException("an argument is not text in this locale: set LC_ALL=C.UTF-8");
         }
+        if (folder != null && !folder.toString().isEmpty()) {
+            completeFrom(new ClientFolder(folder), command.getParseResult());
+        }
         if (tokenFile == null) {
-            throw new IllegalArgumentException("give --token-file, with a token from the nodes' --client-token-file");
+            throw new IllegalArgumentException(
+                    "give --folder, or give --token-file, with a token from the nodes' --client-token-file");
         }
         final String[] urls = Stream.of(servers.split(","))
                 .map(server -> server.contains("://") ? server : "http://" + server.strip())
@@ -84,5 +97,20 @@ final class ServerOptions {
                 .sessionTimeout(sessionTimeout);
         Optional.ofNullable(name).ifPresent(builder::name);
         return authorities == null ? builder : builder.caFile(authorities);
+    }
+
+    /** Options outrank the folder. Variables do so only if the folder is named by a variable too. */
+    private void completeFrom(final ClientFolder files, final CommandLine.ParseResult given) {
+        final BiPredicate<String, String> isOpen = (option, variable) -> !given.hasMatchedOption(option)
+                && (given.hasMatchedOption("--folder") || System.getenv(variable) == null);
+        if (isOpen.test("--servers", "TOTEMIC_SERVERS")) {
+            servers = String.join(",", files.servers());
+        }
+        if (isOpen.test("--token-file", "TOTEMIC_TOKEN_FILE")) {
+            tokenFile = files.tokenFile();
+        }
+        if (isOpen.test("--ca", "TOTEMIC_CA_FILE")) {
+            authorities = files.caFile();
+        }
     }
 }

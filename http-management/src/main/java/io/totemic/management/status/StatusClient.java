@@ -4,6 +4,7 @@
  */
 package io.totemic.management.status;
 
+import io.totemic.client.wire.ClientFolder;
 import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.TlsSocket;
 import io.totemic.protocol.Shown;
@@ -12,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -36,12 +38,14 @@ public final class StatusClient {
     public static final String LEVEL = "Totemic-Level";
 
     private static final String USAGE = """
-            usage: totemic status [--json] [--node HOST:PORT] [--ca FILE] [--config FILE]
+            usage: totemic status [--json] [--node HOST:PORT] [--ca FILE] [--folder DIR] [--config FILE]
 
               --json             print JSON
               --node HOST:PORT   where the node serves HTTP, by default 127.0.0.1:7626;
                                  https://HOST:PORT for HTTPS
               --ca FILE          certificates to trust for HTTPS, by default those of Java
+              --folder DIR       ask the first keeper that answers, of a folder for
+                                 clients or operators from totemic setup
               --config FILE      what to read if no node answers, by default
                                  /etc/corosync/corosync.conf without --node
 
@@ -56,6 +60,11 @@ public final class StatusClient {
     private String node = NodeQuestion.DEFAULT_NODE;
     private String config;
     private Path authorities;
+    private ClientFolder folder;
+
+    /** The nodes to ask if {@link #node} does not answer. */
+    private final List<String> others = new ArrayList<>();
+
     private boolean isJson;
 
     private final PrintStream out;
@@ -95,7 +104,7 @@ public final class StatusClient {
                 case "-h", "--help" -> {
                     return "";
                 }
-                case "--node", "--ca", "--config", "-c" -> {
+                case "--node", "--ca", "--folder", "--config", "-c" -> {
                     if (++i == arguments.size()) {
                         return "totemic status: " + argument + " needs a value\n";
                     }
@@ -103,6 +112,8 @@ public final class StatusClient {
                         node = arguments.get(i);
                     } else if (argument.equals("--ca")) {
                         authorities = Path.of(arguments.get(i));
+                    } else if (argument.equals("--folder")) {
+                        folder = new ClientFolder(Path.of(arguments.get(i)));
                     } else {
                         config = arguments.get(i);
                     }
@@ -112,10 +123,32 @@ public final class StatusClient {
                 }
             }
         }
+        if (folder != null) {
+            try {
+                useFolder();
+            } catch (final IllegalArgumentException unusable) {
+                return "totemic status: " + unusable.getMessage() + "\n";
+            }
+        }
         if (authorities != null && !node.startsWith(HTTPS)) {
             return "totemic status: --ca needs --node https://HOST:PORT\n";
         }
         return !NodeQuestion.isAddress(node) ? "totemic status: --node is " + node + ", must be HOST:PORT\n" : null;
+    }
+
+    private void useFolder() {
+        if (node.equals(NodeQuestion.DEFAULT_NODE)) {
+            for (final String url : folder.servers()) {
+                if (!url.startsWith(HTTPS) || !NodeQuestion.isAddress(url)) {
+                    throw new IllegalArgumentException(folder.serversFile() + " must have only https://HOST:PORT");
+                }
+                others.add(url);
+            }
+            node = others.remove(0);
+        }
+        if (authorities == null) {
+            authorities = folder.caFile();
+        }
     }
 
     private int print() {
@@ -132,6 +165,10 @@ public final class StatusClient {
                             : answer.success());
             return statusOf(answer.fields().getOrDefault(LEVEL.toLowerCase(Locale.ROOT), ""));
         } catch (final IOException unreachable) {
+            if (!others.isEmpty()) {
+                node = others.remove(0);
+                return print();
+            }
             return printAbsence(unreachable.getMessage(), isColoured);
         }
     }

@@ -36,7 +36,9 @@ final class ClientMode implements Condition {
         final List<String> servers = properties
                 .bind("totemic.servers", Bindable.listOf(String.class))
                 .orElse(List.of());
-        return !servers.isEmpty()
+        final String folder =
+                properties.bind("totemic.client-folder", String.class).orElse("");
+        return (!servers.isEmpty() || !folder.isEmpty())
                 && !properties.bind("totemic.alone", Boolean.class).orElse(false);
     }
 

@@ -64,6 +64,7 @@ final class PropertyNames {
                             "token-file",
                             "token",
                             "ca-file",
+                            "client-folder",
                             "timeout",
                             "client-name",
                             "session-timeout",
@@ -76,8 +77,8 @@ final class PropertyNames {
     private static final String BESIDE_OWN_NODE = " is not applied by the starter, because the application has an"
             + " EmbeddedNode of its own. To keep the properties, use a NodeBuilderCustomizer instead";
 
-    private static final Pattern OF_CLIENT =
-            Pattern.compile("totemic(servers\\d*|token|tokenfile|cafile|timeout|clientname|sessiontimeout)");
+    private static final Pattern OF_CLIENT = Pattern.compile(
+            "totemic(servers\\d*|token|tokenfile|cafile|clientfolder|timeout|clientname|sessiontimeout)");
 
     /** The variables of the environment that belong to the command {@code totemic}. */
     private static final Set<String> OF_COMMANDS = Set.of("totemic.java.opts", "totemic.fencing.token");

@@ -44,6 +44,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param queues The rules of the JobListener of each queue, where they differ.
  * @param repeatedJobs The rules of all methods with RepeatedJob, where they differ.
  * @param repeatedJobsQueue The queue of those methods; by default spring.application.name and "-repeated-jobs".
+ * @param clientFolder The folder for clients from totemic setup, instead of servers, token-file and ca-file.
  */
 @ConfigurationProperties(prefix = "totemic", ignoreUnknownFields = false)
 public record TotemicProperties(
@@ -73,10 +74,71 @@ public record TotemicProperties(
         Jobs jobs,
         @DefaultValue Map<String, Jobs> queues,
         Jobs repeatedJobs,
-        String repeatedJobsQueue) {
+        String repeatedJobsQueue,
+        String clientFolder) {
 
     @ConstructorBinding
     public TotemicProperties {}
+
+    /** Without a folder for clients. */
+    public TotemicProperties(
+            final boolean enabled,
+            final boolean alone,
+            final String name,
+            final List<String> peers,
+            final String self,
+            final Integer nodeId,
+            final Dns dns,
+            final String keyFile,
+            final String key,
+            final boolean unencrypted,
+            final Integer udpPort,
+            final String stateDirectory,
+            final Http http,
+            final Map<String, String> cluster,
+            final Map<String, String> settings,
+            final Https https,
+            final List<String> servers,
+            final String tokenFile,
+            final String token,
+            final String caFile,
+            final Duration timeout,
+            final String clientName,
+            final Duration sessionTimeout,
+            final Jobs jobs,
+            final Map<String, Jobs> queues,
+            final Jobs repeatedJobs,
+            final String repeatedJobsQueue) {
+        this(
+                enabled,
+                alone,
+                name,
+                peers,
+                self,
+                nodeId,
+                dns,
+                keyFile,
+                key,
+                unencrypted,
+                udpPort,
+                stateDirectory,
+                http,
+                cluster,
+                settings,
+                https,
+                servers,
+                tokenFile,
+                token,
+                caFile,
+                timeout,
+                clientName,
+                sessionTimeout,
+                jobs,
+                queues,
+                repeatedJobs,
+                repeatedJobsQueue,
+                null);
+    }
 
     /** With the default rules for jobs. */
     public TotemicProperties(

@@ -169,6 +169,8 @@ final class ClientModeTest {
         "servers=https://127.0.0.1:1, needs either totemic.token-file or totemic.token",
         "servers=127.0.0.1:1 token=a, totemic.servers: the server is",
         "servers=https://127.0.0.1:1 token-file=absent, totemic.token-file: the token file cannot be read",
+        "client-folder=absent, totemic.client-folder: absent must be a readable folder",
+        "client-folder=absent peers=127.0.0.1, set either totemic.client-folder",
         "alone=true http.client-token-file=a, needs totemic.http.address",
         "alone=true https.address=:0, set all of totemic.https.address"
     })
