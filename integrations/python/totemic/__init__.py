@@ -47,6 +47,8 @@ _PAUSE = 0.1
 _HEARTBEAT_WAIT = 0.5
 _OVERDUE = 1.0
 _CALL_MAX = 5.0
+_FILE_BYTES_MAX = 1 << 22
+_TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
 _IDLE_CONNECTIONS_MAX = 8
 _NO_VERSION = "0" * 32
 _NOT_RUN = "a handler must do its work before it returns: for a coroutine, use lambda job: asyncio.run(handle(job))"
@@ -234,6 +236,70 @@ def _checked(answer: _Json) -> _Json:
     return answer
 
 
+def _text_of(path: _Path) -> str:
+    """Reads UTF-8, or UTF-16 as PowerShell writes it, without byte order marks."""
+    with open(path, "rb") as file:
+        content = file.read(_FILE_BYTES_MAX)
+    is_little = content[:2] == b"\xff\xfe" or content[1:2] == b"\0"
+    is_big = content[:2] == b"\xfe\xff" or content[:1] == b"\0"
+    return content.decode("utf-16-le" if is_little else "utf-16-be" if is_big else "utf-8", "replace").replace(
+        "\ufeff", ""
+    )
+
+
+def _lines_of(path: _Path) -> list[str]:
+    """The lines that have more than a comment."""
+    lines = (re.sub(r"(^|\s)#.*", "", line).strip() for line in _text_of(path).splitlines())
+    return [line for line in lines if line]
+
+
+class _Trust:
+    """The certificates that the CA file has now. While it cannot be used, the last good ones stay."""
+
+    def __init__(self, path: _Path | None) -> None:
+        self._path = path
+        self._guard = threading.Lock()
+        self._content = b""
+        self._context: ssl.SSLContext | None = None
+
+    def context(self) -> ssl.SSLContext:
+        with self._guard:
+            if self._context is None:
+                self._context = self._read()
+            elif self._path and os.path.isfile(self._path):
+                try:
+                    self._context = self._read()
+                except (OSError, ValueError) as unusable:
+                    _LOG.debug("The last certificates stay, because %s", unusable)
+            return self._context
+
+    def _read(self) -> ssl.SSLContext:
+        if not self._path:
+            context = ssl.create_default_context()
+        else:
+            with open(self._path, "rb") as file:
+                content = file.read(_FILE_BYTES_MAX)
+            if self._context and content == self._content:
+                return self._context
+            if b"BEGIN TRUSTED CERTIFICATE" in content:
+                # Only OpenSSL itself can apply the limits in such blocks.
+                context = ssl.create_default_context(cafile=self._path)
+            else:
+                context = ssl.create_default_context(cadata=self._certificates_in(content))
+            self._content = content
+        # Since Python 3.13, the default refuses the self-signed certificates that openssl makes.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        return context
+
+    def _certificates_in(self, content: bytes) -> bytes:
+        """All that matters is ASCII, so this drops byte order marks and the zeros of UTF-16."""
+        text = re.sub(rb"(?m)^[ \t]*#.*", b"", re.sub(rb"[\0\x80-\xff]", b"", content))
+        blocks = re.findall(rb"-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]+)-----END CERTIFICATE-----", text)
+        if not blocks or len(re.findall(rb"(?:BEGIN|END) CERTIFICATE", text)) != 2 * len(blocks):
+            raise ValueError(f"{self._path} must have certificates in PEM format, and none of them damaged")
+        return b"".join(base64.b64decode(block) for block in blocks)
+
+
 class _Server:
     """One URL. A load balancer or a name with several addresses may hide several nodes behind it."""
 
@@ -245,8 +311,10 @@ class _Server:
         self._host = parts.hostname
         self._port = parts.port or (443 if parts.scheme == "https" else 80)
         self._path = parts.path.rstrip("/") + "/client/"
-        self._tls = tls() if parts.scheme == "https" else None
-        if self._tls is None and not _is_loopback(self._host):
+        self._tls = tls if parts.scheme == "https" else None
+        if self._tls:
+            self._tls()
+        elif not _is_loopback(self._host):
             raise ValueError(f"{url} would send the token in the clear: use https://")
         self._token = token
         self._guard = threading.Lock()
@@ -264,6 +332,8 @@ class _Server:
                 headers = {"Authorization": "Bearer " + self._token(), "Content-Type": "application/json"}
                 connection = self._take(node, left)
             except ssl.SSLCertVerificationError as wrong:
+                if "has expired" in str(wrong):
+                    return _refusal("REFUSED", f"{self.url}: its certificate has expired, and must be renewed")
                 return _refusal("REFUSED", f"{self.url}: its certificate must come from the CA file: {wrong}")
             except OSError as failure:
                 return _refusal("NOT_READY", f"{self.url}: {failure}")
@@ -334,7 +404,7 @@ class _Server:
                     raise
         line.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         line.settimeout(limit)
-        return self._tls.wrap_socket(line, server_hostname=self._host) if self._tls else line
+        return self._tls().wrap_socket(line, server_hostname=self._host) if self._tls else line
 
     def _keep(self, node: int, connection: http.client.HTTPConnection) -> None:
         with self._guard:
@@ -1215,7 +1285,8 @@ class Client:
     """A session with the cluster, which moves from node to node without losing anything.
 
     `servers` are URLs, as a list or with commas. They, `token_file` and `ca_file` default to the variables
-    TOTEMIC_SERVERS, TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE. A call is tried for `timeout` seconds. If this process
+    TOTEMIC_SERVERS, TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE, and then to the files in TOTEMIC_CLIENT_FOLDER. With
+    `folder`, which `totemic setup` writes, no variable counts. A call is tried for `timeout` seconds. If this process
     dies, others wait for `session_timeout` seconds.
     """
 
@@ -1223,6 +1294,7 @@ class Client:
         self,
         servers: str | Sequence[str] | None = None,
         *,
+        folder: _Path | None = None,
         token: str | None = None,
         token_file: _Path | None = None,
         ca_file: _Path | None = None,
@@ -1230,19 +1302,29 @@ class Client:
         timeout: float = 30,
         session_timeout: float = 10,
     ) -> None:
-        servers = servers or os.environ.get("TOTEMIC_SERVERS") or "127.0.0.1:7626"
+        variables = {} if folder else dict(os.environ)
+        folder = folder or variables.get("TOTEMIC_CLIENT_FOLDER")
+        servers = servers or variables.get("TOTEMIC_SERVERS")
+        token_file = token_file or variables.get("TOTEMIC_TOKEN_FILE")
+        ca_file = ca_file or variables.get("TOTEMIC_CA_FILE")
+        if folder:
+            servers = servers or ",".join(_lines_of(os.path.join(folder, "servers")))
+            token_file = token_file or os.path.join(folder, "token")
+            ca_file = ca_file or os.path.join(folder, "ca.crt")
+        else:
+            servers = servers or "127.0.0.1:7626"
         urls = [url.strip() for url in (servers.split(",") if isinstance(servers, str) else servers)]
         self.name = name or f"{socket.gethostname()[:64]}/{os.getpid()}"
         self._token = token
-        self._token_file = None if token else token_file or os.environ.get("TOTEMIC_TOKEN_FILE")
+        self._token_file = None if token else token_file
         self._token_read = -math.inf
-        self._ca_file = ca_file or os.environ.get("TOTEMIC_CA_FILE") or None
-        if not re.fullmatch(r"[A-Za-z0-9._~+/=-]{16,1024}", self._read_token()):
+        if not _TOKEN.fullmatch(self._read_token()):
             raise ValueError("give token or token_file, with a token from the nodes' --client-token-file")
         self._timeout = timeout
         self._held: set[Lock] = set()
         self._turns: dict[str, threading.Lock] = {}
-        self._servers = [_Server(url if "://" in url else "http://" + url, self._tls, self._read_token) for url in urls]
+        tls = _Trust(ca_file).context
+        self._servers = [_Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
         attachment = self._attachment = _Attachment(self._servers, self.name, session_timeout)
         _start("heartbeats", attachment.run)
         with attachment.changed:
@@ -1348,20 +1430,13 @@ class Client:
         with self._attachment.changed:
             return self._turns.setdefault(state, threading.Lock())
 
-    def _tls(self) -> ssl.SSLContext:
-        context = ssl.create_default_context(cafile=self._ca_file)
-        # Since Python 3.13, the default refuses the self-signed certificates that openssl makes.
-        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-        return context
-
     def _read_token(self) -> str:
         """The file is read again each second, so that a token can be replaced while the client runs."""
         if self._token_file and _now() - self._token_read > 1:
             self._token_read = _now()
             try:
-                with open(self._token_file, encoding="utf-8-sig") as file:
-                    words = (line.split()[0] for line in file if line.strip() and not line.startswith("#"))
-                    self._token = next(words, self._token)
+                first = " ".join(_lines_of(self._token_file)).split()[:1]
+                self._token = next(filter(_TOKEN.fullmatch, first), self._token)
             except OSError:
                 if not self._token:
                     raise

@@ -1,0 +1,44 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""The files of a client, as editors save them and as operators replace them. Needs openssl, but no keeper."""
+
+from __future__ import annotations
+
+import pathlib
+import subprocess
+import tempfile
+import unittest
+
+import totemic
+
+
+def certificate(name: str) -> str:
+    command = f"openssl req -x509 -newkey ed25519 -nodes -subj /CN={name} -keyout /dev/null"
+    return subprocess.run(command.split(), capture_output=True, check=True, text=True).stdout
+
+
+class FilesTest(unittest.TestCase):
+    def setUp(self) -> None:
+        folder = tempfile.TemporaryDirectory()
+        self.addCleanup(folder.cleanup)
+        self.file = pathlib.Path(folder.name, "file")
+
+    def test_joined_certificates_are_all_trusted(self) -> None:
+        text = "\ufeff" + certificate("one").strip() + "\ufeff" + certificate("two")
+        for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
+            self.file.write_text(text, encoding)
+            self.assertEqual(totemic._Trust(self.file).context().cert_store_stats()["x509"], 2)
+
+    def test_the_ca_file_is_followed_while_it_can_be_used(self) -> None:
+        self.file.write_text(certificate("one"))
+        trust = totemic._Trust(self.file)
+        self.file.write_text(certificate("two") + certificate("three")[1:])
+        self.assertIn("one", str(trust.context().get_ca_certs()[0]["subject"]))
+        self.assertRaisesRegex(ValueError, "damaged", totemic._Trust(self.file).context)
+        self.file.write_text(certificate("two"))
+        self.assertIn("two", str(trust.context().get_ca_certs()[0]["subject"]))
+
+    def test_comments_and_encodings_hide_no_token(self) -> None:
+        for encoding in ("utf-8-sig", "utf-16", "utf-16-be"):
+            self.file.write_text("  # Z\u00fcrich\r\n\r\nthe-token-of-this-year # new", encoding)
+            self.assertEqual(totemic._lines_of(self.file), ["the-token-of-this-year"])
