@@ -214,3 +214,23 @@ tests:
             exp_annotations:
               summary: "No node is active for 2 workloads of r"
               description: "totemic data roles lists them. The logs of the nodes show listeners that have failed."
+
+  - interval: 1m
+    input_series:
+      - {series: 'totemic_certificate_expiring{instance="a"}', values: 0 1x20}
+      - {series: 'totemic_certificate_expiry_timestamp_seconds{instance="a"}', values: 600x20}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: TotemicCertificateExpiring}
+      - {eval_time: 9m, alertname: TotemicCertificateExpired}
+      - eval_time: 7m
+        alertname: TotemicCertificateExpiring
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The certificate of a must be renewed"
+              description: "totemic status names the file and the date. totemic renew writes new certificates."
+      - eval_time: 12m
+        alertname: TotemicCertificateExpired
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations: {summary: "The certificate of a has expired, so clients cannot connect"}

@@ -187,6 +187,20 @@ groups:
           summary: "{{ $labels.instance }} would not come back from a restart as it runs now: {{ $labels.outcome }}"
           description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
 
+      - alert: TotemicCertificateExpiring
+        expr: totemic_certificate_expiring == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} must be renewed"
+          description: "totemic status names the file and the date. totemic renew writes new certificates."
+
+      - alert: TotemicCertificateExpired
+        expr: totemic_certificate_expiry_timestamp_seconds < time()
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} has expired, so clients cannot connect"
+
       - alert: TotemicSlowMembers
         expr: totemic_slow_members_backlog_bytes > 4194304
         for: 1m

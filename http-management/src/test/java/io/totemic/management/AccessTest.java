@@ -7,18 +7,23 @@ package io.totemic.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.client.wire.TlsSocket;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
 import io.totemic.management.access.HttpsSettings;
 import io.totemic.management.status.StatusClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -79,6 +84,35 @@ final class AccessTest {
         assertThat(subjectOfServer()).isEqualTo("CN=first");
         second.writeKey(key);
         assertThat(subjectOfServer()).isEqualTo("CN=second");
+    }
+
+    @Test
+    void shouldLetAClientFollowItsCaFile(@TempDir final Path folder) throws Exception {
+        final Path trusted = authority.writeCertificate(folder.resolve("trusted"));
+        final SSLContext tls = TlsSocket.trusting(trusted);
+        final Identity next = Identity.authority("next");
+        final Identity second = next.issue("second", "EC");
+        Files.writeString(trusted, "-----BEGIN CERTIFICATE-----\nMII");
+        assertThat(subjectFor(tls)).isEqualTo("CN=first");
+
+        second.writeCertificate(certificate);
+        second.writeKey(key);
+        assertThatThrownBy(() -> subjectFor(tls)).hasMessageContaining(trusted + " counts as it was before");
+        next.writeCertificate(trusted);
+        assertThat(subjectFor(tls)).isEqualTo("CN=second");
+
+        authority.writeCertificate(trusted);
+        assertThatThrownBy(() -> subjectFor(tls)).hasCauseInstanceOf(CertificateException.class);
+    }
+
+    private String subjectFor(final SSLContext tls) throws IOException {
+        try (Socket tcp = new Socket("127.0.0.1", server.httpsPort)) {
+            final SSLSession session = TlsSocket.over(tcp, tls.getSocketFactory(), "127.0.0.1", server.httpsPort)
+                    .getSession();
+            final String subject = session.getPeerPrincipal().getName();
+            session.invalidate();
+            return subject;
+        }
     }
 
     @Test

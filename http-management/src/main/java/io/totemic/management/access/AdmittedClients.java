@@ -40,7 +40,8 @@ final class AdmittedClients {
     Optional<Rights> rightsOf(final byte[] given) {
         final long nowNs = clockNs.getAsLong();
         final Reading known = last;
-        final Optional<Rights> rights = nowNs - known.atNs < READ_EVERY_NS ? find(known, given, nowNs) : Optional.empty();
+        final Optional<Rights> rights =
+                nowNs - known.atNs < READ_EVERY_NS ? find(known, given, nowNs) : Optional.empty();
         return rights.or(() -> find(readSince(nowNs), given, nowNs));
     }
 

@@ -58,7 +58,9 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
                     certificateFile,
                     "the certificate of " + nameOf(left.get(0)) + " is no part of the chain of " + nameOf(chain.get(0))
                             + ": remove it, or add the certificate of "
-                            + Shown.text(chain.get(chain.size() - 1).getIssuerX500Principal().getName()));
+                            + Shown.text(chain.get(chain.size() - 1)
+                                    .getIssuerX500Principal()
+                                    .getName()));
         }
         return new CertifiedKey(key, List.copyOf(chain));
     }

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 
 /**
  * Recognises those who may change something. The files are read for each request, so what is withdrawn stops working
- * at once, also on open connections; a file that cannot be used admits nobody. {@link AdmittedClients} has the rules for
- * the tokens of clients. Safe from any thread.
+ * at once, also on open connections; a file that cannot be used admits nobody. {@link AdmittedClients} has the rules
+ * for the tokens of clients. Safe from any thread.
  */
 @InternalApi
 public final class Credentials {
@@ -83,9 +83,7 @@ public final class Credentials {
 
     /** The rights of the client that has sent the request; empty if it has no token for clients. */
     public Optional<Rights> rightsOf(final HttpRequest request) {
-        return bearerOf(request)
-                .filter(given -> isPrivate(request))
-                .flatMap(clients::rightsOf);
+        return bearerOf(request).filter(given -> isPrivate(request)).flatMap(clients::rightsOf);
     }
 
     private Map<String, Rights> clientTokens() {

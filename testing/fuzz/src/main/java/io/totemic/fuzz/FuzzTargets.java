@@ -7,6 +7,7 @@ package io.totemic.fuzz;
 import io.totemic.aeron.AssemblerTarget;
 import io.totemic.aeron.DatagramTarget;
 import io.totemic.client.wire.HttpReplyTarget;
+import io.totemic.client.wire.PemTarget;
 import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;
@@ -65,6 +66,7 @@ public final class FuzzTargets {
         targets.put("budget", AnnouncementTarget::new);
         targets.put("client-calls", ClientCallsTarget::new);
         targets.put("client-tokens", ClientTokensTarget::new);
+        targets.put("pem", PemTarget::new);
         targets.put("http-reply", HttpReplyTarget::new);
         targets.put("map-command", MapTargets::commands);
         targets.put("map-result", MapTargets::results);

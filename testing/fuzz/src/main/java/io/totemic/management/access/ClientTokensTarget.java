@@ -4,6 +4,8 @@
  */
 package io.totemic.management.access;
 
+import io.totemic.client.wire.SavedText;
+import io.totemic.client.wire.TokenLine;
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
@@ -14,7 +16,7 @@ import java.util.List;
 public final class ClientTokensTarget implements FuzzTarget {
     @Override
     public boolean decode(final byte[] input) {
-        final String text = new String(input, StandardCharsets.UTF_8);
+        final String text = SavedText.decode(input);
         final ClientTokens tokens = ClientTokens.parse(text);
         tokens.rightsByToken()
                 .forEach((token, rights) -> Expect.that(
@@ -23,6 +25,11 @@ public final class ClientTokensTarget implements FuzzTarget {
                                         .anyMatch(line ->
                                                 line.split("#", -1)[0].strip().equals(token)),
                         "a token without a name stands alone on a line"));
+        if (tokens.mistakes().isEmpty()) {
+            Expect.that(
+                    tokens.rightsByToken().containsKey(TokenLine.firstIn(text)),
+                    "a client with a copy of the node's file is admitted");
+        }
         return tokens.mistakes().isEmpty();
     }
 
