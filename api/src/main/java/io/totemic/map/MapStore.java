@@ -9,6 +9,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -49,6 +50,10 @@ public interface MapStore<K, V> {
     Subscription watchPrefix(K prefix, BiConsumer<K, Optional<Entry<V>>> listener);
 
     Subscription watchChanges(K prefix, Place since, Consumer<Changes<K, V>> listener);
+
+    default CompletionStage<Void> setLimits(final StateLimits limits) {
+        return StateLimits.unsupported();
+    }
 
     CompletionStage<?> destroy();
 

@@ -137,6 +137,15 @@ public interface SharedMap<K, V> extends AutoCloseable {
      */
     ConcurrentMap<K, V> asMap();
 
+    /**
+     * Sets how large the map may grow. The limit is stored with the map, and counts on all nodes in place of
+     * {@link MapSettings#withLimitBytes}. A map that is larger already loses nothing, and cannot grow.
+     *
+     * @param bytes at most 1 GiB; 0 removes the stored limit
+     * @throws IllegalArgumentException if it is negative or too large
+     */
+    CompletionStage<Void> setLimitBytes(long bytes);
+
     /** Erases the map on all nodes, and closes it here; see {@link ReplicatedMap#destroy}. */
     CompletionStage<?> destroy();
 

@@ -11,6 +11,7 @@ import io.totemic.async.Gate;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -193,6 +194,11 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public ConcurrentMap<K, V> asMap() {
         return new BlockingMap<>(() -> store.blocking(ChronoUnit.FOREVER.getDuration()));
+    }
+
+    @Override
+    public CompletionStage<Void> setLimitBytes(final long bytes) {
+        return store.setLimits(StateLimits.ofBytes(bytes));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -55,6 +56,10 @@ public interface QueueStore {
 
     /** The receiver must only pass each delivery on, and have it ended once. */
     Subscription consume(int slots, ConsumerTerms terms, Consumer<Delivery> receiver);
+
+    default CompletionStage<Void> setLimits(final StateLimits limits) {
+        return StateLimits.unsupported();
+    }
 
     CompletionStage<?> destroy();
 

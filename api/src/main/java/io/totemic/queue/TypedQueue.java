@@ -19,6 +19,7 @@ import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StateLimits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -240,6 +241,11 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         final var source = new JobRunner.Source<>(name, store, codec, callbacks, activities);
         final Subscription consumer = store.consume(slots, terms, new JobRunner<>(source, threads, gate, work)::accept);
         return new GatedSubscription(gate, consumer).listedIn(activities, Activities.Kind.CONSUMER, store::isClosed);
+    }
+
+    @Override
+    public CompletionStage<Void> setLimitBytes(final long bytes) {
+        return store.setLimits(StateLimits.ofBytes(bytes));
     }
 
     @Override

@@ -120,6 +120,15 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** The same with other rules for jobs that are not acknowledged. */
     Subscription consumeAsync(int slots, Redelivery redelivery, Function<Job<T>, ? extends CompletionStage<?>> handler);
 
+    /**
+     * Sets how large the queue may grow. The limit is stored with the queue, and counts on all nodes in place of
+     * {@link QueueSettings#withLimitBytes}. A queue that is larger already loses nothing, and cannot grow.
+     *
+     * @param bytes at most 1 GiB; 0 removes the stored limit
+     * @throws IllegalArgumentException if it is negative or too large
+     */
+    CompletionStage<Void> setLimitBytes(long bytes);
+
     /** Erases the queue with all its jobs, and closes it on all nodes. All nodes must be up. */
     CompletionStage<?> destroy();
 

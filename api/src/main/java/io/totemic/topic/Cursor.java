@@ -12,6 +12,7 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.StoredEvent;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
@@ -22,12 +23,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
  * The position of one subscriber in a topic. It holds one page at most, so nothing queues up behind a slow subscriber.
- * Any thread may ask for a turn. Turns run one at a time on the threads for callbacks, and own the plain fields.
+ * Without demand it keeps only its place, and {@link Cursors} may keep the rest of the page.
+ *
+ * <p>Any thread may ask for a turn. Turns run one at a time on the threads for callbacks, and own the plain fields.
  */
 final class Cursor<T> implements Flow.Subscription {
     static final Logger LOG = NodeLoggers.get("totemic.REPLICA");
@@ -53,7 +55,7 @@ final class Cursor<T> implements Flow.Subscription {
     /** Begins at 1, so that no turn runs before {@link #start} is done. */
     private final AtomicInteger turnsAsked = new AtomicInteger(1);
 
-    private final Queue<Supplier<TopicEvent<T>>> unsent = new ArrayDeque<>();
+    private final Queue<StoredEvent> unsent = new ArrayDeque<>();
     private volatile boolean mayHaveMore;
     private volatile Throwable failure;
 
@@ -69,6 +71,16 @@ final class Cursor<T> implements Flow.Subscription {
     /** Null unless a page is awaited. */
     private CompletableFuture<Page> reading;
 
+    /** The gap before the unsent events; null if there is none. */
+    private TopicEvent.Missed<T> gap;
+
+    /** The place after which the unsent events begin. */
+    private Place sentUpTo;
+
+    /** Whether an event follows the position, so that reading is of no use without demand. */
+    private boolean awaitsDemand;
+
+    private boolean hasHadDemand;
     private boolean isSubscribed;
     private boolean hasLoggedUnreadable;
 
@@ -151,19 +163,60 @@ final class Cursor<T> implements Flow.Subscription {
             isSubscribed = true;
             to.onSubscribe(this);
         }
+        if (awaitsDemand && demand.get() > 0) {
+            takeBack();
+        }
         if (isOpen() && isReadDue()) {
             read();
         }
         if (isOpen() && reading != null && reading.isDone()) {
             takePage();
         }
-        while (isOpen() && !unsent.isEmpty() && demand.get() > 0) {
+        while (isOpen() && hasUnsent() && demand.get() > 0) {
             demand.decrementAndGet();
-            to.onNext(unsent.remove().get());
+            hasHadDemand = true;
+            to.onNext(takeUnsent());
+        }
+        if (!unsent.isEmpty()) {
+            setAside();
         }
         if (subscriber != null) {
             endOrGoOn(to);
         }
+    }
+
+    private boolean hasUnsent() {
+        return gap != null || !unsent.isEmpty();
+    }
+
+    private TopicEvent<T> takeUnsent() {
+        final TopicEvent<T> missed = gap;
+        gap = null;
+        if (missed != null) {
+            return missed;
+        }
+        sentUpTo = unsent.element().place();
+        return decoded(unsent.remove());
+    }
+
+    private void setAside() {
+        if (hasHadDemand) {
+            all.keep(this, new Cursors.Rest(List.copyOf(unsent), position));
+        }
+        unsent.clear();
+        position = sentUpTo;
+        awaitsDemand = true;
+    }
+
+    private void takeBack() {
+        awaitsDemand = false;
+        all.take(this)
+                .ifPresentOrElse(
+                        rest -> {
+                            unsent.addAll(rest.events());
+                            position = rest.next();
+                        },
+                        () -> mayHaveMore = true);
     }
 
     private void endOrGoOn(final Flow.Subscriber<? super TopicEvent<T>> to) {
@@ -172,7 +225,7 @@ final class Cursor<T> implements Flow.Subscription {
             cancel();
             LOG.warn("A subscription to topic {} has ended: {}", range.topic, failure.getMessage());
             to.onError(failure);
-        } else if (unsent.isEmpty() && position != null && !range.goesBeyond(position)) {
+        } else if (!hasUnsent() && !awaitsDemand && position != null && !range.goesBeyond(position)) {
             cancel();
             to.onComplete();
         } else if (ended.isPresent()) {
@@ -188,7 +241,7 @@ final class Cursor<T> implements Flow.Subscription {
     }
 
     private boolean isReadDue() {
-        return mayHaveMore && reading == null && unsent.isEmpty();
+        return mayHaveMore && reading == null && !hasUnsent() && !awaitsDemand;
     }
 
     private void read() {
@@ -219,15 +272,16 @@ final class Cursor<T> implements Flow.Subscription {
             onStarted.accept(page.after());
         }
         position = page.next();
+        sentUpTo = page.missedBefore().map(Page::justBefore).orElse(page.after());
         if (page.hasMore()) {
             mayHaveMore = true;
         }
         page.missedBefore()
                 .filter(before -> range.goesBeyond(page.after()) || range.includes(before))
-                .ifPresent(before -> unsent.add(() -> new TopicEvent.Missed<>(page.after(), before)));
+                .ifPresent(before -> gap = new TopicEvent.Missed<>(page.after(), before));
         for (final StoredEvent event : page.events()) {
             if (range.includes(event.place())) {
-                unsent.add(() -> decoded(event));
+                unsent.add(event);
             }
         }
     }

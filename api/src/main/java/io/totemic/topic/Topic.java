@@ -43,6 +43,12 @@ public interface Topic<T> extends AutoCloseable {
     /** Where the topic ends: no event that was confirmed before this call has a later place. It costs a write. */
     CompletionStage<Place> lastPlace();
 
+    /**
+     * Replaces the retention of the topic by the three bounds of these settings, on all nodes. What exceeds them is
+     * removed at once. Settings without a bound bring the default back.
+     */
+    CompletionStage<Void> setRetention(TopicSettings<?> bounds);
+
     /** Erases the topic on all nodes, and ends its subscriptions. All nodes must be up and have it open. */
     CompletionStage<Void> destroy();
 

@@ -115,7 +115,7 @@ public final class TopicSettings<T> {
         return new TopicSettings<>(values, retention, timeout, replication.durable(logBytes));
     }
 
-    private Retention bounds() {
+    Retention bounds() {
         return retention.orElse(Retention.DEFAULT);
     }
 

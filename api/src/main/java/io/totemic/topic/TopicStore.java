@@ -11,6 +11,7 @@ import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Optional;
@@ -29,6 +30,10 @@ public interface TopicStore {
     CompletionStage<Place> lastPlace();
 
     CompletionStage<Void> destroy();
+
+    default CompletionStage<Void> setLimits(final StateLimits limits) {
+        return StateLimits.unsupported();
+    }
 
     /**
      * Confirmed events, though perhaps not the latest. Completes on any thread. A failure with {@link Reason#REFUSED}

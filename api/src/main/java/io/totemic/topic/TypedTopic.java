@@ -101,6 +101,11 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     }
 
     @Override
+    public CompletionStage<Void> setRetention(final TopicSettings<?> bounds) {
+        return store.setLimits(bounds.bounds().toLimits());
+    }
+
+    @Override
     public CompletionStage<Void> destroy() {
         return store.destroy();
     }

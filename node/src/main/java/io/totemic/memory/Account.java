@@ -5,6 +5,7 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The part of one replica in the budget of its node. Called only by the actor of that replica. */
@@ -18,7 +19,7 @@ public final class Account implements AutoCloseable {
     private final Alarm alarm = new Alarm();
     private final AtomicBoolean isTailRequested = new AtomicBoolean();
     private volatile Footprint footprint = Footprint.NONE;
-    private boolean isServing;
+    private volatile boolean isServing;
     private boolean isClosed;
 
     Account(
@@ -40,6 +41,23 @@ public final class Account implements AutoCloseable {
 
     Footprint footprint() {
         return footprint;
+    }
+
+    boolean isServing() {
+        return isServing;
+    }
+
+    boolean isDurable() {
+        return isDurable;
+    }
+
+    static boolean givesWay(final Footprint footprint) {
+        return footprint.whenFull().givesWay();
+    }
+
+    /** Why the heap has no room for the rest of this state, which a file or another node has; empty if it has. */
+    public Optional<String> refusalToGrow() {
+        return budget.refusalToGrow(this);
     }
 
     StateUse use(final long refusals) {
@@ -69,11 +87,12 @@ public final class Account implements AutoCloseable {
         }
         final Footprint before = footprint;
         footprint = now;
-        if (now.heapBytes() != before.heapBytes() || isNowServing != isServing) {
-            budget.onChanged(group, before, now, Boolean.compare(isNowServing, isServing));
+        final int moreServing = Boolean.compare(isNowServing, isServing);
+        if (now.heapBytes() != before.heapBytes() || moreServing != 0 || givesWay(now) != givesWay(before)) {
             isServing = isNowServing;
+            budget.onChanged(group, before, now, moreServing);
         }
-        if (alarm.isDue(now.bytes(), now.limitBytes())) {
+        if (!now.whenFull().dropsOldest() && alarm.isDue(now.bytes(), now.limitBytes())) {
             alarm.onFill(use(0).warning(), use(0).describe()).run();
             budget.onAlarmChanged(group);
         }
@@ -92,7 +111,7 @@ public final class Account implements AutoCloseable {
     /** The replica has let go of its state. */
     @Override
     public void close() {
-        close(isDurable ? footprint.heapBytes() : 0);
+        close(isDurable ? Math.max(footprint.heapBytes(), budget.storedBytesOf(group)) : 0);
     }
 
     private void close(final long storedBytes) {

@@ -14,18 +14,26 @@ import io.totemic.memory.core.Announcement;
 import io.totemic.memory.core.Credits;
 import io.totemic.memory.core.Ledger;
 import io.totemic.memory.core.Padding;
+import io.totemic.memory.core.Shares;
 import io.totemic.memory.core.TailShares;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Shown;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
@@ -51,6 +59,10 @@ public final class StateBudget {
     private static final int STATES_MIN = 256;
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
+    /** The shares are worked out again when the states have changed by this fraction of the budget. */
+    private static final int REVIEW_STEPS = 256;
+
+    private static final int NAMED_STATES = 3;
     private static final long BYTES_MIN = 1024 * 1024;
     private static final long WINDOW_MIN_BYTES = 128 * 1024;
 
@@ -61,6 +73,10 @@ public final class StateBudget {
     }
 
     private final UnaryOperator<String> titles;
+    private final StoredSizes storedSizes;
+    private final AtomicBoolean isReadingBegun = new AtomicBoolean();
+    private final CompletableFuture<Void> storedSizesRead = new CompletableFuture<>();
+    private final Set<Runnable> givingStates = new CopyOnWriteArraySet<>();
     private final Ledger ledger = new Ledger(UNLIMITED);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
@@ -72,14 +88,21 @@ public final class StateBudget {
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
-    private volatile boolean hasOwnHeap;
+    private volatile long givingShareBytes = UNLIMITED;
+
+    /** 0 if the node has no heap of its own. */
+    private volatile long heapBytes;
+
     private volatile boolean isKeeper;
+    private long unreviewedBytes;
+    private boolean isReviewDue;
     private long lockBytes;
     private long requestBytes;
     private long refusals;
 
     /** {@code titles} says how a user knows the state of a group, such as "map stock". */
-    public StateBudget(final UnaryOperator<String> titles) {
+    public StateBudget(final UnaryOperator<String> titles, final StoredSizes storedSizes) {
+        this.storedSizes = storedSizes;
         this.titles = titles;
     }
 
@@ -94,7 +117,7 @@ public final class StateBudget {
      * @throws ConfigException if the setting is neither {@code auto} nor a size of at least 1 MiB
      */
     public void configure(final Config settings, final long heapBytes) {
-        hasOwnHeap = heapBytes > 0;
+        this.heapBytes = heapBytes;
         if (settings.getString(Fill.SETTING).equals("auto")) {
             limitByHeap(heapBytes);
             return;
@@ -117,14 +140,30 @@ public final class StateBudget {
 
     /** Sets the default budget of a node with this heap, or with 0 for none of its own. */
     public void limitByHeap(final long heapBytes) {
-        hasOwnHeap = heapBytes > 0;
+        this.heapBytes = heapBytes;
         limitTo(heapBytes == 0 ? UNLIMITED : HeapShares.of(heapBytes).state());
     }
 
     /** Sets the budget of this node. */
     public void limitTo(final long bytes) {
         change(changed -> changed.onOwnBudget(Math.min(UNLIMITED, bytes)));
+        readStoredSizes();
         onNews.run();
+    }
+
+    /** Only a node that has a budget and a state needs them. */
+    private void readStoredSizes() {
+        if (needsExchange() && !isReadingBegun.getAndSet(true)) {
+            storedSizes.read().thenAccept(sizes -> {
+                change(changed -> sizes.forEach(changed::onStored));
+                storedSizesRead.complete(null);
+            });
+        }
+    }
+
+    /** Completes when the durable states count that have not been opened yet. */
+    public CompletableFuture<Void> whenStoredStatesCount() {
+        return isReadingBegun.get() ? storedSizesRead : CompletableFuture.completedFuture(null);
     }
 
     /** See {@link Ledger#bytesOf}. */
@@ -138,12 +177,20 @@ public final class StateBudget {
     }
 
     private long regionBytes() {
-        return hasOwnHeap ? HeapRegions.BYTES : 0;
+        return heapBytes > 0 ? HeapRegions.BYTES : 0;
     }
 
     /** The use of the budget now. */
     public synchronized BudgetUse use() {
-        return new BudgetUse(ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.bytes(), refusals);
+        final List<String> largest = ledger.largest(NAMED_STATES).stream()
+                .filter(group -> ledger.bytesOfState(group) > Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100))
+                .map(group -> Shown.text(titles.apply(group)) + " (" + Fill.of(ledger.bytesOfState(group)) + ")")
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (accounts.size() * REPLICA_BYTES > ledger.limitBytes() / 4) {
+            largest.add(accounts.size() + " open states and elections (" + Fill.of(REPLICA_BYTES) + " each)");
+        }
+        return new BudgetUse(
+                ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.bytes(), refusals, largest);
     }
 
     /** The use of each state on this node, sorted by group. */
@@ -158,14 +205,42 @@ public final class StateBudget {
 
     // For the clients of a state.
 
-    /** The memory that this state may need while the others stay as they are. */
+    /** The memory that this state may need while the others stay as they are. Small states have a reserve. */
     public synchronized long roomFor(final String group) {
-        return ledger.roomFor(group) - REPLICA_BYTES;
+        final long room = ledger.roomFor(group) - REPLICA_BYTES;
+        final long smallBytes = Shares.small(limitBytes);
+        if (room >= smallBytes) {
+            return room;
+        }
+        final long otherSmallBytes = accounts.stream()
+                .filter(account -> !account.group().equals(group))
+                .map(Account::footprint)
+                .filter(size ->
+                        size.heapBytes() <= smallBytes && !size.whenFull().hasReserve())
+                .mapToLong(Footprint::heapBytes)
+                .sum();
+        return Math.max(room, Shares.ofSmallState(limitBytes, otherSmallBytes));
+    }
+
+    /** The memory that each state which gives way may keep. */
+    public long givingShareBytes() {
+        return givingShareBytes;
+    }
+
+    /** See {@link Shares#small}. */
+    public long smallStateBytes() {
+        return Shares.small(limitBytes);
+    }
+
+    /** Runs the action, on any thread, when {@link #givingShareBytes} has fallen. Returns what ends that. */
+    public Runnable onGivingShareFallen(final Runnable action) {
+        givingStates.add(action);
+        return () -> givingStates.remove(action);
     }
 
     /** Whether lock tables may grow. They always get a sixteenth, so that full maps do not stop elections. */
     public synchronized boolean hasRoomForLocks(final long bytes) {
-        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= ledger.limitBytes() / 16;
+        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= Shares.reserve(limitBytes);
     }
 
     /** The same, if each node has as many requests for locks under way as this one. */
@@ -251,6 +326,7 @@ public final class StateBudget {
     /** Takes part in the exchange even without a replica, to learn the size of a state before it is opened. */
     public void onKeeping() {
         isKeeper = true;
+        readStoredSizes();
         onNews.run();
     }
 
@@ -261,7 +337,7 @@ public final class StateBudget {
 
     /** Whether {@link #refusalToHold} knows enough of the states on these other nodes. */
     public synchronized boolean hasHeard(final NodeSet nodes) {
-        return !needsExchange() || ledger.hasHeard(nodes);
+        return !needsExchange() || (ledger.hasHeard(nodes) && storedSizesRead.isDone());
     }
 
     /** Why this node has no room for a state of other members beside those that it holds; empty if it has. */
@@ -295,13 +371,36 @@ public final class StateBudget {
             accounts.add(account);
         }
         change(changed -> changed.onReplica(group, REPLICA_BYTES, 0));
+        readStoredSizes();
         onNews.run();
         return account;
+    }
+
+    /** A node needs room for a second copy of its states, so beyond half of its heap it would not live long. */
+    synchronized Optional<String> refusalToGrow(final Account account) {
+        final long bytes = ledger.bytesOfState(account.group());
+        if (heapBytes == 0
+                || bytes <= REPLICA_BYTES + account.footprint().heapBytes() + Shares.small(ledger.ownBudget())) {
+            return Optional.empty();
+        }
+        final long allBytes = accounts.stream()
+                .map(Account::group)
+                .distinct()
+                .mapToLong(ledger::bytesOfState)
+                .sum();
+        return allBytes <= Math.max(heapBytes / 2, ledger.ownBudget() + ledger.ownBudget() / 2)
+                ? Optional.empty()
+                : Optional.of("this node has too little memory for " + titleOf(account.group()) + ", which needs "
+                        + Fill.of(bytes) + " beside " + Fill.of(allBytes - bytes) + " of other states. Its heap has "
+                        + Fill.of(heapBytes) + ": restart it with at least -Xmx" + ((4 * allBytes >> 20) + 1) + "m");
     }
 
     void onChanged(final String group, final Footprint before, final Footprint now, final int moreServing) {
         change(changed -> {
             lockBytes += lockBytesOf(now) - lockBytesOf(before);
+            unreviewedBytes += Math.abs(now.heapBytes() - before.heapBytes());
+            isReviewDue |= Account.givesWay(now) != Account.givesWay(before)
+                    || (moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS);
             changed.onReplica(group, now.heapBytes() - before.heapBytes(), moreServing);
         });
     }
@@ -334,6 +433,7 @@ public final class StateBudget {
     void onClosed(final Account account, final boolean wasServing, final long storedBytes) {
         change(changed -> {
             accounts.remove(account);
+            isReviewDue |= account.footprint().heapBytes() > limitBytes / REVIEW_STEPS;
             tails.remove(account);
             refusalsByGroup.remove(account.group());
             lockBytes -= lockBytesOf(account.footprint());
@@ -342,6 +442,10 @@ public final class StateBudget {
             changed.onStored(account.group(), storedBytes);
         });
         onNews.run();
+    }
+
+    synchronized long storedBytesOf(final String group) {
+        return ledger.storedBytesOf(group);
     }
 
     /** See {@link Ledger#onRoster}. */
@@ -382,9 +486,12 @@ public final class StateBudget {
         final Runnable log;
         final boolean isAnnouncementDue;
         final List<Account> tooLong;
+        final Runnable reviewed;
         synchronized (this) {
             change.accept(ledger);
+            isReviewDue |= limitBytes != ledger.limitBytes() || unreviewedBytes > limitBytes / REVIEW_STEPS;
             limitBytes = ledger.limitBytes();
+            reviewed = isReviewDue ? review() : () -> {};
             // A node that lags behind has not counted about as much again as is under way. So all nodes together send
             // only half of what is free, and a sixteenth for the writes that need no room.
             final long freeBytes = Math.max(0, limitBytes - ledger.usedBytes());
@@ -399,6 +506,45 @@ public final class StateBudget {
         if (isAnnouncementDue) {
             onNews.run();
         }
+        reviewed.run();
         log.run();
+    }
+
+    /** Returns what is to be run outside the lock. */
+    private Runnable review() {
+        isReviewDue = false;
+        unreviewedBytes = 0;
+        // Only what serves here is certain, and a wrong figure would remove events for good.
+        final List<Footprint> serving = accounts.stream()
+                .filter(Account::isServing)
+                .map(Account::footprint)
+                .toList();
+        final long firmBytes = accounts.size() * REPLICA_BYTES
+                + serving.stream()
+                        .filter(size -> !Account.givesWay(size))
+                        .mapToLong(Footprint::heapBytes)
+                        .sum();
+        final long before = givingShareBytes;
+        givingShareBytes = Shares.ofGivingState(
+                limitBytes,
+                firmBytes,
+                serving.stream().filter(Account::givesWay).mapToLong(Footprint::heapBytes));
+        if (storedSizesRead.isDone()) {
+            storedSizes.note(largeDurableStates(), Shares.small(limitBytes));
+        }
+        return givingShareBytes < before ? () -> givingStates.forEach(Runnable::run) : () -> {};
+    }
+
+    private SortedMap<String, Long> largeDurableStates() {
+        final SortedMap<String, Long> sizes = ledger.stored();
+        accounts.stream()
+                .filter(Account::isDurable)
+                .forEach(account ->
+                        sizes.merge(account.group(), account.footprint().heapBytes(), Math::max));
+        sizes.values().removeIf(bytes -> bytes <= limitBytes / REVIEW_STEPS);
+        while (sizes.size() > Announcement.ENTRIES_MAX) {
+            sizes.remove(sizes.lastKey());
+        }
+        return sizes;
     }
 }

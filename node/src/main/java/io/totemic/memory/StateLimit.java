@@ -5,15 +5,23 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.replicated.StateLimits;
 
 /**
  * How large a state may become: within its own limit, and within what the other states leave of the budget.
  *
  * @param noun what users call such a state
- * @param setting the method with which they raise {@code ownBytes}
+ * @param setting how they raise {@code ownBytes}
  */
 @InternalApi
 public record StateLimit(StateBudget budget, String group, long ownBytes, String noun, String setting) {
+
+    /** The limit in force if the state stores this one, which is 0 if it stores none. */
+    public StateLimit unlessStored(final long storedBytes) {
+        return storedBytes == 0
+                ? this
+                : new StateLimit(budget, group, storedBytes, noun, "setLimitBytes, or " + StateLimits.COMMAND);
+    }
 
     /**
      * The limit that the next write carries, so that all replicas decide the same.

@@ -13,6 +13,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.memory.Headroom;
 import io.totemic.memory.StateBudget;
+import io.totemic.memory.StoredSizes;
 import io.totemic.protocol.NodeSet;
 import io.totemic.storage.FileInventory;
 import io.totemic.storage.LifeStore;
@@ -34,7 +35,7 @@ public final class NodeResources implements Replicas.Source {
     private final HeldLocks heldLocks = new HeldLocks();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
-    private final StateBudget budget = new StateBudget(StateTypes::titleOf);
+    private final StateBudget budget = new StateBudget(StateTypes::titleOf, new StoredSizes(files));
     private final ReplicaRegistry registry = new ReplicaRegistry(budget);
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
     private volatile LifeStore lives = LifeStore.NONE;

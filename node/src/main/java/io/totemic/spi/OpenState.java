@@ -5,6 +5,7 @@
 package io.totemic.spi;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.replicated.StateLimits;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -27,6 +28,20 @@ public interface OpenState {
 
     /** The state has been given all that the client still wants there, and may take the rest from the guest. */
     default void onListed(final Visit visit) {}
+
+    /**
+     * Replaces the limits that are stored with the state, on all nodes. The stage fails with {@code NotDoneException}.
+     *
+     * @throws IllegalArgumentException if a state of this type cannot have these limits
+     */
+    default CompletionStage<Void> setLimits(final StateLimits limits) {
+        throw new IllegalArgumentException("only maps, queues and topics have limits");
+    }
+
+    /** The stored limits, as far as this node knows them. They are up to date after a call of this node. */
+    default StateLimits limits() {
+        return StateLimits.ofBytes(0);
+    }
 
     boolean isClosed();
 

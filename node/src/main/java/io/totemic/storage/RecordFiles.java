@@ -122,6 +122,24 @@ public final class RecordFiles {
         return new Turn(title);
     }
 
+    /** Runs a task with a file that holds no state, and closes it. The caller runs one task at a time. */
+    public <T> CompletionStage<T> withOther(final String name, final Task<T> task) {
+        return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
+                () -> {
+                    final RecordFile file = new RecordFile(ready, name);
+                    try {
+                        try {
+                            return task.run(file);
+                        } finally {
+                            file.close();
+                        }
+                    } catch (final IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                },
+                ready));
+    }
+
     /** Completes when a file is taken for the first time. */
     public CompletionStage<Void> whenUsed() {
         return used.minimalCompletionStage();

@@ -145,7 +145,12 @@ public enum Capability {
     LASTING_SESSIONS(39),
 
     /** Queues follow the second edition of their rules, in which one bad consumer or job harms only itself. */
-    CONTAINED_FAILURES(40);
+    CONTAINED_FAILURES(40),
+
+    /**
+     * Maps and queues store a limit, topics give up events when memory is short, and one command can count many ticks.
+     */
+    UPKEEP(41);
 
     private final int number;
 

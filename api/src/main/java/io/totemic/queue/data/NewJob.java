@@ -69,6 +69,9 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
 
     /** As much of an error as a job keeps. */
     public static String shortened(final String error) {
-        return error.substring(0, Math.min(error.length(), TEXT_MAX));
+        if (error.length() <= TEXT_MAX) {
+            return error;
+        }
+        return error.substring(0, Character.isHighSurrogate(error.charAt(TEXT_MAX - 1)) ? TEXT_MAX - 1 : TEXT_MAX);
     }
 }

@@ -27,7 +27,7 @@ import java.util.TreeMap;
  */
 public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Long> states, long regionBytes) {
     /** No list is longer. */
-    static final int ENTRIES_MAX = 1_024;
+    public static final int ENTRIES_MAX = 1_024;
 
     /** No number is greater, so that no sum overflows. */
     public static final long BYTES_MAX = 1L << 40;

@@ -123,6 +123,33 @@ public final class Ledger {
         return row == null ? 0 : row.countedBytes();
     }
 
+    /** The groups of so many states, the largest first. */
+    public List<String> largest(final int count) {
+        return rows.keySet().stream()
+                .sorted(Comparator.comparingLong(this::bytesOfState)
+                        .reversed()
+                        .thenComparing(Comparator.naturalOrder()))
+                .limit(count)
+                .toList();
+    }
+
+    /** The size of this state by {@link #stored}; 0 if it is not among those. */
+    public long storedBytesOf(final String group) {
+        final Row row = rows.get(group);
+        return row == null ? 0 : row.storedBytes;
+    }
+
+    /** The sizes of the durable states that are closed here, or do not serve yet. */
+    public SortedMap<String, Long> stored() {
+        final SortedMap<String, Long> sizes = new TreeMap<>();
+        rows.forEach((group, row) -> {
+            if (row.storedBytes > 0) {
+                sizes.put(group, row.storedBytes);
+            }
+        });
+        return sizes;
+    }
+
     /** Whether these other nodes have announced their states. */
     public boolean hasHeard(final NodeSet nodes) {
         return heard.keySet().containsAll(nodes.asList());
@@ -159,7 +186,7 @@ public final class Ledger {
     /** A durable state of this size is closed, and remains in its file; 0 if the file is gone. */
     public void onStored(final String group, final long bytes) {
         final Row row = take(group);
-        row.storedBytes = bytes;
+        row.storedBytes = row.servingReplicas > 0 ? 0 : bytes;
         putBack(group, row);
     }
 

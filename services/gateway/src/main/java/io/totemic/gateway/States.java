@@ -22,6 +22,7 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
+import io.totemic.spi.StateTypes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
 
 /** Finds the states that clients name, and has them opened if need be. Part of the actor. */
 final class States {
-    /** Clients get no new state while so many are open on their node. */
+    /** Clients get no new map, queue or topic while so many are open on their node. */
     static final int OPEN_MAX = 200;
 
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
@@ -133,16 +134,39 @@ final class States {
     }
 
     private boolean hasRoomFor(final Question question, final StateName wanted, final long nowNs) {
-        if (open.size() >= OPEN_MAX) {
-            question.refuse(
-                    Refusal.TOO_MANY_STATES,
-                    OPEN_MAX
-                            + " states are open on this node, and clients may add no more:"
-                            + " destroy maps, queues or topics that are not needed");
+        final Optional<String> refusal = refusalOf(wanted);
+        if (refusal.isPresent()) {
+            question.refuse(Refusal.TOO_MANY_STATES, refusal.get());
         } else if (question.rights().statesMax() != Rights.ANY_STATES) {
             checkQuota(question, wanted, nowNs);
         }
         return !question.isAnswered();
+    }
+
+    /** Elections and data are counted apart, so that neither can use up the names of the other. */
+    private Optional<String> refusalOf(final StateName wanted) {
+        if (open.size() < OPEN_MAX) {
+            return Optional.empty();
+        }
+        final Map<String, Long> byNoun = open.groups().stream()
+                .filter(group -> group.startsWith(LockEngine.TABLES.prefix()) == wanted.isTable())
+                .collect(Collectors.groupingBy(
+                        group -> StateTypes.kindOf(group).noun(), TreeMap::new, Collectors.counting()));
+        final long most = wanted.isTable()
+                ? Math.max(OPEN_MAX, NodeServices.of(node).budget().statesMax() / 2)
+                : OPEN_MAX;
+        if (byNoun.values().stream().mapToLong(Long::longValue).sum() < most) {
+            return Optional.empty();
+        }
+        final String counts = byNoun.entrySet().stream()
+                .map(each -> each.getValue() + " " + each.getKey() + (each.getValue() == 1 ? "" : "s"))
+                .collect(Collectors.joining(", "));
+        return Optional.of("node " + node.self() + " has " + counts + " open, and clients may add none beyond " + most
+                + (wanted.isTable()
+                        ? ": use locks in place of some elections, or give the nodes a larger heap. An election closes"
+                                + " within minutes once it has no candidate"
+                        : ": find those that are not needed with totemic data list, and remove them with totemic data"
+                                + " destroy"));
     }
 
     private void checkQuota(final Question question, final StateName wanted, final long nowNs) {

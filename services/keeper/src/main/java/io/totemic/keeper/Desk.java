@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Takes the requests of clients on their threads, and holds them for the actor of the keeper. */
 final class Desk {
@@ -72,9 +73,15 @@ final class Desk {
         }
         // The rest is for following what applications, and the clients of other keepers, open at the same time.
         final long most = services.budget().statesMax() / 2;
-        if (open.size() + requests.size() >= most) {
+        final long alike = Stream.concat(open.keySet().stream(), requests.stream())
+                .filter(other -> StateTypes.ofKept(other).orElseThrow().holdsData() == type.holdsData())
+                .count();
+        if (alike >= most) {
             return Optional.of("clients may open no more than " + most
-                    + " maps and lock tables on this keeper: destroy some, or give the keepers a larger heap");
+                    + (type.holdsData()
+                            ? " maps, queues and topics on this keeper: remove some with totemic data destroy"
+                            : " elections on this keeper: use locks in place of some")
+                    + ", or give the keepers a larger heap");
         }
         final BudgetUse use = services.budget().use();
         return use.usedBytes() >= use.limitBytes() && type.holdsData() ? Optional.of(use.refusal()) : Optional.empty();

@@ -56,6 +56,9 @@ public final class MapState implements MapContent, Timed {
     /** What an entry with a lifetime needs more, for its place in an index. */
     private static final int LIFETIME_BYTES = 80;
 
+    /** About the nodes of the tree that a change replaces. */
+    private static final int PATH_BYTES = 1_024;
+
     /** The new state and the result of a command. */
     public record Outcome(MapState state, MapResult result) {}
 
@@ -148,6 +151,17 @@ public final class MapState implements MapContent, Timed {
         return (long) key.length() + stored.value().length() + ENTRY_BYTES;
     }
 
+    private static long paddedBytesOf(final Bytes key, final Stored stored) {
+        final Padding wasted =
+                Padding.NONE.plus(key.length()).plus(stored.value().length());
+        return bytesOf(key, stored) + Math.max(wasted.inSmallRegions(), wasted.inLargeRegions());
+    }
+
+    /** Grows by the memory that each change frees, unless somebody keeps an earlier state of this replica. */
+    public long droppedBytes() {
+        return notes.droppedBytes();
+    }
+
     /** The entries in the order of their keys. Cannot be modified. */
     @Override
     public SortedMap<Bytes, Stored> entries() {
@@ -186,6 +200,11 @@ public final class MapState implements MapContent, Timed {
     @Override
     public boolean isTimed() {
         return !endings.isEmpty();
+    }
+
+    @Override
+    public long nextEnd() {
+        return endings.first().tick();
     }
 
     /**
@@ -367,7 +386,8 @@ public final class MapState implements MapContent, Timed {
         } else if (after == null) {
             index = index.minus(key, newEntries);
         }
-        final Notes noted = after == null ? notes.with(notes.removals().plus(key, place, newBytes)) : notes;
+        final Notes dropped = notes.afterDropping(PATH_BYTES + (before == null ? 0 : paddedBytesOf(key, before)));
+        final Notes noted = after == null ? dropped.with(notes.removals().plus(key, place, newBytes)) : dropped;
         return new MapState(
                 newEntries,
                 newEndings,

@@ -17,21 +17,28 @@ import java.util.List;
  * What a replica notes about a map for its own node. Replicas need not agree on it, and it is in no snapshot.
  *
  * @param claims oldest first
+ * @param droppedBytes see {@link MapState#droppedBytes}
  */
-record Notes(RecentKeys recent, Removals removals, Spellings spellings, Starts starts, List<Claim> claims) {
+record Notes(
+        RecentKeys recent,
+        Removals removals,
+        Spellings spellings,
+        Starts starts,
+        List<Claim> claims,
+        long droppedBytes) {
     /** Further claims are ignored, and their functions compete without one. */
     static final int CLAIMS_MAX = 256;
 
     static Notes of(final Spellings spellings) {
-        return new Notes(RecentKeys.NONE, Removals.UNKNOWN, spellings, Starts.NONE, List.of());
+        return new Notes(RecentKeys.NONE, Removals.UNKNOWN, spellings, Starts.NONE, List.of(), 0);
     }
 
     Notes afterChange(final Bytes key, final Spellings now, final long mapBytes) {
-        return new Notes(recent.plus(key, mapBytes), removals, now, starts, claims);
+        return new Notes(recent.plus(key, mapBytes), removals, now, starts, claims, droppedBytes);
     }
 
     Notes with(final Removals other) {
-        return new Notes(recent, other, spellings, starts, claims);
+        return new Notes(recent, other, spellings, starts, claims, droppedBytes);
     }
 
     /** After a write that was made during this tick. */
@@ -46,7 +53,8 @@ record Notes(RecentKeys recent, Removals removals, Spellings spellings, Starts s
                 removals,
                 spellings,
                 isTimed ? starts.plus(tick + hints.spareTicks()) : starts,
-                hints.turn() == null ? claims : claimsAfter(write, writer, place));
+                hints.turn() == null ? claims : claimsAfter(write, writer, place),
+                droppedBytes);
     }
 
     private List<Claim> claimsAfter(final MapCommand.Write write, final GroupMember writer, final Place place) {
@@ -59,11 +67,15 @@ record Notes(RecentKeys recent, Removals removals, Spellings spellings, Starts s
         return List.copyOf(line);
     }
 
+    Notes afterDropping(final long bytes) {
+        return new Notes(recent, removals, spellings, starts, claims, droppedBytes + bytes);
+    }
+
     Notes atTick(final long tick) {
-        return new Notes(recent, removals, spellings, starts.at(tick), claims);
+        return new Notes(recent, removals, spellings, starts.at(tick), claims, droppedBytes);
     }
 
     Notes withoutClaims() {
-        return new Notes(recent, removals, spellings, starts, List.of());
+        return new Notes(recent, removals, spellings, starts, List.of(), droppedBytes);
     }
 }

@@ -59,6 +59,7 @@ import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.Absences;
+import io.totemic.replicated.engine.LimitRequest;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.spi.NodeServices;
@@ -90,6 +91,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final CallbackBatches answers;
     private final Subscribers<MapEvents.Seen<K, V>, Event<K, V>> watchers;
     private final MapLimit limit;
+    private final KeptMoments moments;
     private final RememberedEntries<K, V> remembered;
     private final Sender sender;
     private final SessionEntries sessions = new SessionEntries();
@@ -119,6 +121,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         services = NodeServices.of(node);
         limit = new MapLimit(services.budget(), MapStore.KIND.groupOf(name), settings.limitBytes());
 
+        moments = new KeptMoments(services.resources().headroom().copies, limit::heapBytesOf);
         replica = new ReplicaClient<>(
                 context,
                 timers,
@@ -219,7 +222,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             attach.handle().onAttached(codec, timeout, services.resources().heldLocks());
             attach.handle().pending().callBackOn(Callbacks.of(getContext().getSystem()), answers);
             attach.handle().pending().shareMemory(services.budget().calls());
+            attach.handle().proxy.onAttached(moments);
             attach.handle().show(latest.map());
+            attach.handle().showLimit(limit.storedBytes());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
             watchers.add(watch.watcher());
@@ -233,6 +238,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof MapSignal.Evict<K, V> evict) {
             readInOrder(
                     reply -> evict.client().accept(reply instanceof Snapshot<K, V> map && evict(evict.session(), map)));
+        } else if (message instanceof MapSignal.CallLimit<K, V> call) {
+            begin(call.interest(), storeLimit(call));
         } else if (message instanceof Close<K, V>) {
             replica.closing().begin();
         } else if (message instanceof Destroy<K, V> destroy) {
@@ -272,7 +279,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         return ofCaller.orElseGet(services.resources().heldLocks()::scope);
     }
 
-    /** Returns what ends the patience of the call, as do the next three methods. */
+    /** Returns what ends the patience of the call, as do the next four methods. */
     private Runnable write(final CallWrite<K, V> call) {
         final Consumer<WriteOutcome> client = call.client();
         final boolean isWithdrawn = call.interest().isDone();
@@ -318,6 +325,15 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         return gate.follow(onAnswered -> updates.add(key, scope, call.update(), onAnswered));
     }
 
+    private Runnable storeLimit(final MapSignal.CallLimit<K, V> call) {
+        final long number = replica.add(new LimitRequest<>(call.bytes(), answer -> call.client()
+                .accept(
+                        answer instanceof Done<MapResult>
+                                ? Optional.empty()
+                                : Optional.of(Refusals.of(answer, role)))));
+        return () -> replica.expire(number);
+    }
+
     private Runnable readInOrder(final Consumer<ReadReply<K, V>> client) {
         return gate.follow(onAnswered -> read(true, reply -> {
             onAnswered.run();
@@ -344,6 +360,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         updates.end(first);
         replica.end(first);
         gate.end();
+        moments.dropAll();
         reads.giveUp(first.explanation());
     }
 
@@ -360,7 +377,10 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             capabilities = observation.capabilities();
+            moments.onObserved(observation);
             limit.onStarted();
+            limit.onStored(observation.limitBytes());
+            handles.forEach(handle -> handle.showLimit(observation.limitBytes()));
             sessions.onView(view);
 
             updates.onObserved(observation);

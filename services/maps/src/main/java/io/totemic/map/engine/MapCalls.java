@@ -28,6 +28,7 @@ import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
+import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.OpenState;
@@ -54,6 +55,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     private final Runnable onClose;
     private final Listeners<K, V> listeners = new Listeners<>(pending);
     private volatile Duration timeout;
+    private volatile long storedLimitBytes;
 
     /** Empty while only the actor knows the node. */
     private volatile Optional<HeldLocks> locks;
@@ -102,6 +104,32 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         leased = null;
         listeners.show(now);
         follower.accept(now);
+    }
+
+    void showLimit(final long storedBytes) {
+        storedLimitBytes = storedBytes;
+    }
+
+    @Override
+    public StateLimits limits() {
+        return StateLimits.ofBytes(storedLimitBytes);
+    }
+
+    @Override
+    public Reply<Void> setLimits(final StateLimits limits) {
+        final long bytes = limits.onlyBytes();
+        return pending.call(
+                0,
+                PendingCalls.notDone(Reason.UNKNOWN),
+                call -> actor.tell(new MapSignal.CallLimit<>(
+                        bytes,
+                        call.reply(),
+                        refusal -> call.answer(() -> {
+                            if (refusal.isPresent()) {
+                                throw Refusals.failure(refusal.get());
+                            }
+                            return null;
+                        }))));
     }
 
     /** Sets what the actor runs with each state. */

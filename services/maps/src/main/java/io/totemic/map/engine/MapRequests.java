@@ -126,7 +126,7 @@ final class MapRequests implements ClientRequests {
         }
         if (call instanceof Call.Scan scan) {
             return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(interest)
-                    .thenApply(moment -> scans.begin(scan, moment)));
+                    .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
         }
         return map.read(interest).thenApply(moment -> {
             final Optional<Stored> found =

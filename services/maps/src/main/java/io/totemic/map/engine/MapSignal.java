@@ -84,6 +84,9 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Internal<K, V> {
     /** Removes ephemeral entries of a session, and tells whether none was left. */
     record Evict<K, V>(long session, Consumer<Boolean> client) implements MapSignal<K, V> {}
 
+    record CallLimit<K, V>(long bytes, Reply<?> interest, Consumer<Optional<ReplicatedMap.NotDone<K, V>>> client)
+            implements MapSignal<K, V> {}
+
     record Close<K, V>() implements MapSignal<K, V> {}
 
     record Destroy<K, V>(Reply<?> interest, Consumer<ReplicatedStateMachine.Answer<Void>> client)

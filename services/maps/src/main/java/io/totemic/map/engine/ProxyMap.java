@@ -30,14 +30,26 @@ final class ProxyMap {
 
     private final MapCalls<?, ?> calls;
 
-    /** The state up to which changes were taken; null if any entry may have changed since. */
-    private Snapshot<?, ?> taken;
+    /** Null until the actor has started, which is before it answers a read. */
+    private volatile KeptMoments moments;
+
+    /** The place up to which changes were taken; null if any entry may have changed since. */
+    private Place taken;
 
     private Snapshot<?, ?> shown;
     private boolean isAnnounced;
 
     ProxyMap(final MapCalls<?, ?> calls) {
         this.calls = calls;
+    }
+
+    void onAttached(final KeptMoments ofActor) {
+        moments = ofActor;
+    }
+
+    /** Keeps the answer to a read for as long as the node has room for it. */
+    KeptMoments.Moment keep(final Snapshot<?, ?> map) {
+        return moments.keep(map);
     }
 
     boolean isClosed() {
@@ -110,17 +122,17 @@ final class ProxyMap {
      */
     synchronized Optional<SortedSet<Bytes>> takeChanges() {
         final Optional<SortedSet<Bytes>> keys = Optional.ofNullable(taken)
-                .flatMap(before -> shown.state().keysChangedAfter(before.place(), Bytes.of(new byte[0])))
+                .flatMap(before -> shown.state().keysChangedAfter(before, Bytes.of(new byte[0])))
                 .<SortedSet<Bytes>>map(changed ->
                         new TreeSet<>(changed.limit(NAMED_KEYS_MAX + 1).toList()))
                 .filter(changed -> changed.size() <= NAMED_KEYS_MAX);
-        taken = shown;
+        taken = shown == null ? null : shown.place();
         isAnnounced = false;
         return keys;
     }
 
     /** The place up to which changes were taken; {@link Place#NONE} if the map has not served since. */
     synchronized Place takenAt() {
-        return taken == null ? Place.NONE : taken.place();
+        return taken == null ? Place.NONE : taken;
     }
 }

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Cuts scans into pages, and keeps the state of a long scan so that all pages show one moment. Safe from any thread.
@@ -36,7 +37,7 @@ final class Scans {
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long LIFE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private record Cursor(String map, Snapshot<?, ?> moment, long begunNs, long usedNs) {}
+    private record Cursor(String map, KeptMoments.Moment moment, long begunNs, long usedNs) {}
 
     private final SchedulerClock clock;
     private final Map<String, Cursor> cursors = new HashMap<>();
@@ -45,18 +46,26 @@ final class Scans {
         this.clock = clock;
     }
 
-    synchronized Answer begin(final Call.Scan call, final Snapshot<?, ?> moment) {
-        return page(call, moment, clock.nowNs());
+    /** Closes {@code kept}, which holds that moment, when the scan is over. */
+    synchronized Answer begin(final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
+        return page(call, kept, moment, clock.nowNs());
     }
 
-    /** Empty if the call has no cursor that is still known. */
+    /** Empty if the call has no cursor that is still known, or if its memory was needed. */
     synchronized Optional<Answer> resume(final Call.Scan call) {
-        return Optional.ofNullable(cursors.remove(call.cursor()))
-                .filter(cursor -> cursor.map.equals(call.map()))
-                .map(cursor -> page(call, cursor.moment, cursor.begunNs));
+        final Cursor cursor = cursors.remove(call.cursor());
+        if (cursor == null) {
+            return Optional.empty();
+        }
+        final Optional<Snapshot<?, ?>> moment = cursor.moment.map().filter(any -> cursor.map.equals(call.map()));
+        if (moment.isEmpty()) {
+            cursor.moment.close();
+        }
+        return moment.map(found -> page(call, cursor.moment, found, cursor.begunNs));
     }
 
-    private Answer page(final Call.Scan call, final Snapshot<?, ?> moment, final long begunNs) {
+    private Answer page(
+            final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment, final long begunNs) {
         final Bytes prefix =
                 call.prefix() == null ? Bytes.of(new byte[0]) : call.prefix().bytes();
         final Difference changed = Difference.of(
@@ -84,11 +93,14 @@ final class Scans {
         }
 
         final String cursor = keys.hasNext() ? UUID.randomUUID().toString() : null;
-        if (cursor != null) {
-            if (cursors.size() >= CURSORS_MAX) {
-                return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
-            }
-            cursors.put(cursor, new Cursor(call.map(), moment, begunNs, clock.nowNs()));
+        dropIf(each -> each.moment.map().isEmpty());
+        if (cursor == null) {
+            kept.close();
+        } else if (cursors.size() < CURSORS_MAX) {
+            cursors.put(cursor, new Cursor(call.map(), kept, begunNs, clock.nowNs()));
+        } else {
+            kept.close();
+            return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
         }
         return call.since() == null
                 ? Answer.Entries.of(moment.place(), moment.size(), items, cursor)
@@ -103,7 +115,17 @@ final class Scans {
     }
 
     synchronized void onTick(final long nowNs) {
-        cursors.values().removeIf(cursor -> nowNs - cursor.usedNs > IDLE_NS || nowNs - cursor.begunNs > LIFE_NS);
+        dropIf(cursor -> nowNs - cursor.usedNs > IDLE_NS || nowNs - cursor.begunNs > LIFE_NS);
+    }
+
+    private void dropIf(final Predicate<Cursor> isOver) {
+        for (final Iterator<Cursor> all = cursors.values().iterator(); all.hasNext(); ) {
+            final Cursor cursor = all.next();
+            if (isOver.test(cursor)) {
+                all.remove();
+                cursor.moment.close();
+            }
+        }
     }
 
     synchronized boolean isIdle() {

@@ -119,8 +119,9 @@ final class PaceTest {
                 ring.add(new Arrival(nowMs, new MapCommand.Tick(state.tick() + 1)));
             }
             if (random.nextInt(8) == 0) {
-                final int spare =
-                        beside == Beside.OLDER_WRITES ? 0 : pace.spareTicks(nowMs * MILLI, proposed == pace.next());
+                final int spare = beside == Beside.OLDER_WRITES
+                        ? 0
+                        : pace.spareTicks(nowMs * MILLI, proposed == pace.next() ? 1 : 0);
                 ring.add(new Arrival(arrivesMs, put(nowMs, nowMs < 5_000 ? TTL_S : 1 + random.nextInt(3), spare)));
             }
             if (beside == Beside.RESTARTS && random.nextInt(4_000) == 0) {

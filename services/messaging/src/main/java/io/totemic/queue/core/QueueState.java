@@ -49,6 +49,22 @@ public record QueueState(
                 || consumers.isAnyRestingAt(tick);
     }
 
+    @Override
+    public long nextEnd() {
+        if (!jobs.in(Phase.FOLLOWING).isEmpty()
+                || !jobs.in(Phase.HELD_BACK).isEmpty()
+                || consumers.isAnyRestingAt(tick)) {
+            return tick + 1;
+        }
+        return Math.min(firstRankIn(Phase.DELAYED), Math.min(firstRankIn(Phase.CLAIMED), firstRankIn(Phase.ORPHANED)));
+    }
+
+    private long firstRankIn(final Phase phase) {
+        return jobs.in(phase).isEmpty()
+                ? Long.MAX_VALUE
+                : jobs.in(phase).first().rank();
+    }
+
     public boolean needsWallClock() {
         return jobs.needsWallClock();
     }

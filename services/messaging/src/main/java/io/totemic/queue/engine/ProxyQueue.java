@@ -23,6 +23,7 @@ import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
@@ -82,7 +83,11 @@ public final class ProxyQueue implements QueueStore, OpenState {
         timeout = settings.timeout();
         machine = new QueueMachine(
                 new StateLimit(
-                        services.budget(), group, settings.limitBytes(), "queue", "QueueSettings.withLimitBytes"),
+                        services.budget(),
+                        group,
+                        settings.limitBytes(),
+                        "queue",
+                        "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND),
                 settings.codec(),
                 clock);
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
@@ -179,14 +184,14 @@ public final class ProxyQueue implements QueueStore, OpenState {
                         StoredJob.OVERHEAD_BYTES + job.value().length(),
                         job.delayS() > 0,
                         (state, spareTicks) -> new QueueCommand.Put(
-                                job, machine.limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
+                                job, limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
                         guest))
                 .thenApply(this::placeOf);
     }
 
     private Placed placeOf(final QueueResult result) {
         if (result instanceof QueueResult.Full full) {
-            throw new NotDoneException(Reason.FULL, machine.limit().onFull(full.bytes()));
+            throw new NotDoneException(Reason.FULL, limit().onFull(full.bytes()));
         }
         if (result instanceof QueueResult.Added added) {
             return new Placed(added.place(), added.found());
@@ -275,6 +280,20 @@ public final class ProxyQueue implements QueueStore, OpenState {
                 actor.tell(QueueSignal.of(guest, new QueueSignal.Unsubscribe(wish.consumer())));
             }
         };
+    }
+
+    @Override
+    public CompletionStage<Void> setLimits(final StateLimits limits) {
+        return replica.storeLimit(limits.onlyBytes());
+    }
+
+    @Override
+    public StateLimits limits() {
+        return StateLimits.ofBytes(replica.latest().map(Observation::limitBytes).orElse(0L));
+    }
+
+    private StateLimit limit() {
+        return machine.limit().unlessStored(limits().bytes());
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.Transition;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
@@ -39,7 +40,8 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values, InstantSource cloc
     private static final Footprint.WhenFull WHEN_FULL = new Footprint.WhenFull(
             false,
             false,
-            "new jobs are refused: add consumers, cancel dead jobs, or raise QueueSettings.withLimitBytes");
+            "new jobs are refused: add consumers, cancel dead jobs, or raise the limit with " + StateLimits.COMMAND
+                    + " or QueueSettings.withLimitBytes");
 
     @Override
     public QueueState initialState() {

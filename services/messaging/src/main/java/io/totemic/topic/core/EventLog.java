@@ -85,6 +85,15 @@ public record EventLog(
         return log;
     }
 
+    /** Removes the oldest events until the rest has at most this size, but never the newest one. */
+    EventLog trimmedTo(final long mostBytes) {
+        EventLog log = this;
+        while (log.bytes > mostBytes && log.events.size() > 1) {
+            log = log.withoutOldest();
+        }
+        return log;
+    }
+
     private boolean exceeds(final Retention retention, final long tick) {
         return events.size() > retention.events()
                 || bytes > retention.bytes()

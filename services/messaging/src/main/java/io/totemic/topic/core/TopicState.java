@@ -7,6 +7,7 @@ package io.totemic.topic.core;
 import io.totemic.map.data.Bytes;
 import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.engine.core.Starts;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
@@ -23,9 +24,16 @@ import org.pcollections.TreePMap;
  * @param agreedAt the place of the last agreement of the replicas
  * @param last the place of the last command or agreement
  * @param confirmed how far the log is known to be confirmed; {@link Place#NONE} until a publisher has said so
+ * @param starts only paces the ticks of this node. It is not stored, and states are equal without it
  */
 public record TopicState(
-        EventLog log, Optional<Retention> configured, long tick, Place agreedAt, Place last, Place confirmed)
+        EventLog log,
+        Optional<Retention> configured,
+        long tick,
+        Place agreedAt,
+        Place last,
+        Place confirmed,
+        Starts starts)
         implements Timed {
 
     private static final int PAGE_EVENTS_MAX = 1_024;
@@ -46,6 +54,17 @@ public record TopicState(
 
     public record Outcome(TopicState state, TopicResult result) {}
 
+    /** A state as it is stored. */
+    public TopicState(
+            final EventLog log,
+            final Optional<Retention> configured,
+            final long tick,
+            final Place agreedAt,
+            final Place last,
+            final Place confirmed) {
+        this(log, configured, tick, agreedAt, last, confirmed, Starts.NONE);
+    }
+
     public Retention retention() {
         return configured.orElse(Retention.DEFAULT);
     }
@@ -53,6 +72,11 @@ public record TopicState(
     @Override
     public boolean isTimed() {
         return retention().ageTicks() > 0 && !log.events().isEmpty();
+    }
+
+    @Override
+    public long nextEnd() {
+        return log.events().firstEntry().getValue().tick() + retention().ageTicks() + 1;
     }
 
     /** Whether no subscriber can have had this place from this state or an earlier one, even as the end of a gap. */
@@ -66,7 +90,7 @@ public record TopicState(
 
     public TopicState confirmedUpTo(final Place place) {
         return place.compareTo(confirmed) > 0 && place.compareTo(last) <= 0
-                ? new TopicState(log, configured, tick, agreedAt, last, place)
+                ? new TopicState(log, configured, tick, agreedAt, last, place, starts)
                 : this;
     }
 
@@ -82,17 +106,29 @@ public record TopicState(
         }
         if (command instanceof TopicCommand.Configure configure) {
             final Retention next = configure.retention();
-            return new TopicState(log.within(next, tick), Optional.of(next), tick, agreedAt, place, confirmed)
+            return new TopicState(log.within(next, tick), Optional.of(next), tick, agreedAt, place, confirmed, starts)
                     .accepted();
         }
         if (command instanceof TopicCommand.Tick next) {
             return next.number() == tick + 1
                     ? new TopicState(
-                                    log.within(retention(), tick + 1), configured, tick + 1, agreedAt, place, confirmed)
+                                    log.within(retention(), tick + 1),
+                                    configured,
+                                    tick + 1,
+                                    agreedAt,
+                                    place,
+                                    confirmed,
+                                    starts.at(tick + 1))
                             .accepted()
                     : ignored(place);
         }
-        return with(log, place).accepted();
+        return with(command instanceof TopicCommand.Trim trim ? trimmed(log, trim.keepBytes()) : log, place)
+                .accepted();
+    }
+
+    /** A size may have been chosen since the sender looked. */
+    private EventLog trimmed(final EventLog events, final long keepBytes) {
+        return retention().givesWay() ? events.trimmedTo(keepBytes) : events;
     }
 
     private Outcome publish(final TopicCommand.Publish command, final Place place) {
@@ -100,10 +136,10 @@ public record TopicState(
         if (event.bytes() > retention().bytes()) {
             return full(event.bytes(), place);
         }
-        final EventLog next = log.plus(event).within(retention(), tick);
+        final EventLog next = trimmed(log.plus(event).within(retention(), tick), command.keepBytes());
         return next.bytes() > Math.max(log.bytes(), command.roomBytes())
                 ? full(next.bytes(), place)
-                : with(next, place).accepted();
+                : new TopicState(next, configured, tick, agreedAt, place, confirmed, starts.plus(tick)).accepted();
     }
 
     private Outcome full(final long bytes, final Place place) {
@@ -120,21 +156,21 @@ public record TopicState(
     }
 
     private TopicState with(final EventLog next, final Place place) {
-        return new TopicState(next, configured, tick, agreedAt, place, confirmed);
+        return new TopicState(next, configured, tick, agreedAt, place, confirmed, starts);
     }
 
     /** The replicas have agreed to go on from this state, which is how each life begins. */
     public TopicState agreed(final Place place) {
         if (last.equals(Place.NONE)) {
             return new TopicState(
-                    EventLog.after(place, 0, TreePMap.empty()), configured, tick, place, place, confirmed);
+                    EventLog.after(place, 0, TreePMap.empty()), configured, tick, place, place, confirmed, starts);
         }
         final boolean isNewLife = place.life() != last.life() || place.index() - last.index() > SKIPPED_BY_NEW_LIFE;
         if (!isNewLife) {
-            return new TopicState(log, configured, tick, place, place, confirmed);
+            return new TopicState(log, configured, tick, place, place, confirmed, starts);
         }
         return new TopicState(
-                logOfNewLife(place), configured, tick, place, place, tracksConfirmed() ? place : Place.NONE);
+                logOfNewLife(place), configured, tick, place, place, tracksConfirmed() ? place : Place.NONE, starts);
     }
 
     /** Events that may be unconfirmed get the places up to the first of the new life, which no command has had. */
@@ -176,5 +212,19 @@ public record TopicState(
                 found,
                 reached,
                 reached.compareTo(log.end()) < 0);
+    }
+
+    @Override
+    public boolean equals(final Object other) {
+        return other instanceof TopicState state && stored().equals(state.stored());
+    }
+
+    @Override
+    public int hashCode() {
+        return stored().hashCode();
+    }
+
+    private List<Object> stored() {
+        return List.of(log, configured, tick, agreedAt, last, confirmed);
     }
 }

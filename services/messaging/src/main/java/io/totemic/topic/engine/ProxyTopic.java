@@ -16,6 +16,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedType;
+import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.Usage;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
@@ -55,6 +56,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
     private final AtomicBoolean isWakeDue = new AtomicBoolean();
     private final ReplicatedService<TopicState, TopicCommand, TopicResult> replica;
+    private final GivingWay givingWay;
 
     /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
     private volatile TopicState served;
@@ -77,6 +79,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
         // The actor may report a state before the field is set.
         synchronized (this) {
             replica = new ReplicatedService<>(node, type, this::onObserved);
+            givingWay = new GivingWay(services.budget(), group, replica);
             wanted.ifPresent(this::configure);
         }
         whenStopped().thenRun(this::tellFollowers);
@@ -105,6 +108,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
         wasServing = true;
         served = state;
         configureIfDue();
+        givingWay.trimIfDue();
         return isNews;
     }
 
@@ -179,13 +183,14 @@ public final class ProxyTopic implements TopicStore, OpenState {
                     confirmed.compareAndSet(null, state.last());
                     final long paddingBytes =
                             services.budget().bytesOf(state.log().padding());
-                    final boolean mayConfirm =
-                            replica.latest().orElseThrow().capabilities().has(Capability.CONFIRMED_EVENTS);
+                    final Observation<TopicState> now = replica.latest().orElseThrow();
+                    final long roomBytes = limit(Retention.BYTES_MAX).forWrite(paddingBytes);
                     return new TopicCommand.Publish(
                             key,
                             value,
-                            limit(Retention.BYTES_MAX).forWrite(paddingBytes),
-                            mayConfirm ? confirmed.get() : Place.NONE);
+                            roomBytes,
+                            now.capabilities().has(Capability.CONFIRMED_EVENTS) ? confirmed.get() : Place.NONE,
+                            givingWay.keepBytesOf(now, roomBytes));
                 },
                 guest)));
     }
@@ -210,7 +215,22 @@ public final class ProxyTopic implements TopicStore, OpenState {
     }
 
     private StateLimit limit(final long ownBytes) {
-        return new StateLimit(services.budget(), group, ownBytes, "topic", "TopicSettings.withMaxBytes");
+        return new StateLimit(
+                services.budget(), group, ownBytes, "topic", "TopicSettings.withMaxBytes, or " + StateLimits.COMMAND);
+    }
+
+    @Override
+    public CompletionStage<Void> setLimits(final StateLimits limits) {
+        return replica.execute(Draft.of(new TopicCommand.Configure(Retention.of(limits))))
+                .thenAccept(done -> {});
+    }
+
+    @Override
+    public StateLimits limits() {
+        return replica.latest()
+                .map(now -> now.view().state().retention())
+                .orElse(Retention.DEFAULT)
+                .toLimits();
     }
 
     @Override

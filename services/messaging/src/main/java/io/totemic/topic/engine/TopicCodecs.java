@@ -42,6 +42,8 @@ final class TopicCodecs {
     private static final int TICK = 3;
     private static final int FIND_END = 4;
     private static final int PUBLISH_AND_CONFIRM = 5;
+    private static final int TRIM = 6;
+    private static final int PUBLISH_AND_TRIM = 7;
 
     private static final int ACCEPTED = 1;
     private static final int FULL = 2;
@@ -103,6 +105,9 @@ final class TopicCodecs {
         } else if (command instanceof TopicCommand.Configure configure) {
             out.write(CONFIGURE);
             writeRetention(configure.retention(), out);
+        } else if (command instanceof TopicCommand.Trim trim) {
+            out.write(TRIM);
+            out.writeLong(trim.keepBytes());
         } else if (command instanceof TopicCommand.Tick tick) {
             out.write(TICK);
             out.writeLong(tick.number());
@@ -113,8 +118,10 @@ final class TopicCodecs {
 
     private static TopicCommand readCommand(final DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
-            case PUBLISH -> readPublish(Place.NONE, in);
-            case PUBLISH_AND_CONFIRM -> readPublish(readConfirmed(in), in);
+            case PUBLISH -> readPublish(Place.NONE, TopicCommand.Publish.KEEP_ALL, in);
+            case PUBLISH_AND_CONFIRM -> readPublish(readConfirmed(in), TopicCommand.Publish.KEEP_ALL, in);
+            case PUBLISH_AND_TRIM -> readPublish(readPlace(in), readKept(in), in);
+            case TRIM -> new TopicCommand.Trim(readKept(in));
             case CONFIGURE -> new TopicCommand.Configure(readRetention(in));
             case TICK -> new TopicCommand.Tick(in.readLong());
             case FIND_END -> new TopicCommand.FindEnd();
@@ -124,7 +131,11 @@ final class TopicCodecs {
 
     private static void writePublish(final TopicCommand.Publish publish, final DataOutputStream out)
             throws IOException {
-        if (publish.confirmed().equals(Place.NONE)) {
+        if (publish.keepBytes() != TopicCommand.Publish.KEEP_ALL) {
+            out.write(PUBLISH_AND_TRIM);
+            writePlace(publish.confirmed(), out);
+            out.writeLong(publish.keepBytes());
+        } else if (publish.confirmed().equals(Place.NONE)) {
             out.write(PUBLISH);
         } else {
             out.write(PUBLISH_AND_CONFIRM);
@@ -135,9 +146,16 @@ final class TopicCodecs {
         writeBytes(publish.value(), out);
     }
 
-    private static TopicCommand readPublish(final Place confirmed, final DataInputStream in) throws IOException {
+    private static TopicCommand readPublish(final Place confirmed, final long keepBytes, final DataInputStream in)
+            throws IOException {
         final long roomBytes = in.readLong();
-        return new TopicCommand.Publish(readBytes(in), readBytes(in), roomBytes, confirmed);
+        return new TopicCommand.Publish(readBytes(in), readBytes(in), roomBytes, confirmed, keepBytes);
+    }
+
+    private static long readKept(final DataInputStream in) throws IOException {
+        final long bytes = in.readLong();
+        require(bytes >= 0 && bytes <= Retention.BYTES_MAX, "no topic has the size that is to be kept");
+        return bytes;
     }
 
     private static void writeResult(final TopicResult result, final DataOutputStream out) throws IOException {

@@ -31,6 +31,8 @@ final class TopicMachine
 
     private static final Footprint.WhenFull WHEN_FULL =
             new Footprint.WhenFull(true, false, "the oldest events are removed");
+    private static final Footprint.WhenFull GIVING_WAY = new Footprint.WhenFull(true, false, WHEN_FULL.advice(), true);
+
     private final StateBudget budget;
     private final PayloadCodec<?> values;
 
@@ -81,7 +83,7 @@ final class TopicMachine
     public Footprint footprintOf(final TopicState state) {
         final EventLog log = state.log();
         return new Footprint(
-                WHEN_FULL,
+                state.retention().givesWay() ? GIVING_WAY : WHEN_FULL,
                 log.bytes() + budget.bytesOf(log.padding()),
                 log.bytes(),
                 state.retention().bytes(),

@@ -160,6 +160,7 @@ final class Admission<S, C, R> {
     private boolean isForOtherRing(final C command) {
         return command instanceof RepeatableMachine.Numbered<?> numbered
                 && ((numbered.guest() != null && !core.ringHas(Capability.LASTING_SESSIONS))
+                        || (numbered.upkeep() != null && !Upkeep.isKnownTo(core::ringHas))
                         || (numbered.command() instanceof Demanding demanding
                                 && !demanding.isReadableWith(core::ringHas)));
     }

@@ -25,12 +25,14 @@ final class BudgetShare<S> {
     /**
      * Called after each step, before its clients are answered. Returns the size of the state.
      *
-     * @param knowsLimit false on a keeper beside applications, whose limit travels only in their commands
+     * @param knowsLimit false on a keeper beside applications, whose limit may travel only in their commands
      */
     Footprint update(final S state, final boolean isServing, final boolean knowsLimit) {
         final Footprint told = InspectableMachine.footprintOf(machine, state);
         final Footprint size = told.equals(Footprint.NONE) ? Footprint.of(tail.stateBytes()) : told;
-        account.update(knowsLimit ? size : size.withoutLimit(), isServing);
+        final boolean isStored =
+                machine instanceof InspectableMachine<S, ?, ?> inspectable && inspectable.storesLimit(state);
+        account.update(knowsLimit || isStored ? size : size.withoutLimit(), isServing);
         if (account.takeTailRequest() || tail.bytes() != tailBytes || tail.takeShortage()) {
             tail.limitTo(account.allowTail(tail.bytes()));
             tailBytes = tail.bytes();

@@ -68,6 +68,7 @@ public final class Closing {
         if (stage == Stage.OPEN) {
             stage = Stage.DRAINING;
             announce.run();
+            replica.ticks().onLeaving();
             replica.later(Task.END_DRAINING, DRAINED_WITHIN);
         }
     }

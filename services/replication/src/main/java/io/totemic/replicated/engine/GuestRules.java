@@ -37,10 +37,8 @@ record GuestRules<S, C, R>(HostingMachine<S, C, R> machine) {
         if (!isPlanned && !end.since().equals(guest.since())) {
             return state;
         }
-        return new Remembered<>(
-                machine.release(state.state(), guest.member(), isPlanned, place),
-                state.answered(),
-                guests.without(guest.key()));
+        return state.withState(machine.release(state.state(), guest.member(), isPlanned, place))
+                .with(guests.without(guest.key()));
     }
 
     /** The guest that may send this command; empty if the command comes from an earlier host. */
@@ -70,8 +68,7 @@ record GuestRules<S, C, R>(HostingMachine<S, C, R> machine) {
         final Guests<R> guests =
                 state.guests().with(send.key(), ledger.with(send.number(), applied.result(), machine::bytesOf));
         return new Applied<>(
-                new Remembered<>(applied.state(), state.answered(), guests),
-                new Result<>(command.client(), true, applied.result()));
+                state.withState(applied.state()).with(guests), new Result<>(command.client(), true, applied.result()));
     }
 
     /**
@@ -80,16 +77,12 @@ record GuestRules<S, C, R>(HostingMachine<S, C, R> machine) {
      */
     Remembered<S, R> retain(final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         if (!stayed.contains(LogEntry.Agreed.GUESTS)) {
-            return new Remembered<>(
-                    machine.forOlderBuild(machine.retain(state.state(), stayed, place)),
-                    state.answered(),
-                    Guests.none());
+            return state.withState(machine.forOlderBuild(machine.retain(state.state(), stayed, place)))
+                    .with(Guests.none());
         }
         final SortedSet<GroupMember> owners = new TreeSet<>(stayed);
         state.guests().byKey().values().forEach(guest -> owners.add(guest.member()));
-        return new Remembered<>(
-                machine.retain(state.state(), owners, place),
-                state.answered(),
-                state.guests().retain(stayed, place));
+        return state.withState(machine.retain(state.state(), owners, place))
+                .with(state.guests().retain(stayed, place));
     }
 }

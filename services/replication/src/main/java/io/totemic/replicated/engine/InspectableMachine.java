@@ -84,6 +84,16 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return state;
     }
 
+    /** Whether the limit of this state is stored with it, so that all nodes know it. */
+    default boolean storesLimit(final S state) {
+        return false;
+    }
+
+    /** The state as it is sent to a build that stores no limits. The next round removes the limit in any case. */
+    default S withoutLimit(final S state) {
+        return state;
+    }
+
     /** The size of a state. Called after each command. */
     default Footprint footprintOf(final S state) {
         return Footprint.of(estimateBytes(state));

@@ -284,6 +284,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         if (machine instanceof InspectableMachine<S, C, R> inspectable) {
             sent = effect.isSecondEdition() ? sent : inspectable.inFirstEdition(sent);
             sent = effect.hasGuests() ? sent : inspectable.withoutGuests(sent);
+            sent = effect.hasUpkeep() ? sent : inspectable.withoutLimit(sent);
         }
         snapshots.take(effect.round(), sent);
     }

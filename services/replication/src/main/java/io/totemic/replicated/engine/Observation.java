@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}
  * @param otherAbsences how often another replica has begun to stand aside
  * @param replacements how often its state has been replaced by one that may not continue it
+ * @param limitBytes the limit that is stored with the state; 0 if there is none
  */
 public record Observation<S>(
         ReplicatedStateMachine.View<S> view,
@@ -28,9 +29,25 @@ public record Observation<S>(
         Capabilities capabilities,
         long ownAbsences,
         long otherAbsences,
-        long replacements) {
-    <T> Observation<T> with(final T state) {
+        long replacements,
+        long limitBytes) {
+
+    /** Without a limit. */
+    public Observation(
+            final ReplicatedStateMachine.View<S> view,
+            final boolean isLost,
+            final boolean isNew,
+            final Optional<ServiceEnd> ended,
+            final Capabilities capabilities,
+            final long ownAbsences,
+            final long otherAbsences,
+            final long replacements) {
+        this(view, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements, 0);
+    }
+
+    <T> Observation<T> with(final T state, final long storedLimit) {
         final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
-        return new Observation<>(shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements);
+        return new Observation<>(
+                shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements, storedLimit);
     }
 }

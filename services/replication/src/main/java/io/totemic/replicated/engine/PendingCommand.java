@@ -68,6 +68,7 @@ final class PendingCommand<S, C, R> {
                 firstOpen * room,
                 mayBeExecuted,
                 guestPart(revision),
+                request.upkeep(replica).orElse(null),
                 request.command(replica));
     }
 

@@ -11,6 +11,7 @@ import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
+import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
 import java.io.ByteArrayOutputStream;
@@ -43,8 +44,27 @@ final class RepeatableMachine<S, C, R>
      * @param heardBelow the client no longer needs the answers to commands with smaller numbers
      * @param isRepeated whether the command may have been executed before
      * @param guest null unless the command concerns the session of a client
+     * @param upkeep null in most commands. A {@link Upkeep.Limit} has no command of the state machine
      */
-    record Numbered<C>(Place client, long number, long heardBelow, boolean isRepeated, GuestCommand guest, C command) {
+    record Numbered<C>(
+            Place client,
+            long number,
+            long heardBelow,
+            boolean isRepeated,
+            GuestCommand guest,
+            Upkeep upkeep,
+            C command) {
+
+        /** Without upkeep. */
+        Numbered(
+                final Place client,
+                final long number,
+                final long heardBelow,
+                final boolean isRepeated,
+                final GuestCommand guest,
+                final C command) {
+            this(client, number, heardBelow, isRepeated, guest, null, command);
+        }
 
         /** Of the node itself. */
         Numbered(
@@ -57,16 +77,32 @@ final class RepeatableMachine<S, C, R>
         }
     }
 
-    /** The state of the wrapped machine, the answers that were given to nodes, and the sessions of clients. */
-    record Remembered<S, R>(S state, Sessions<R> answered, Guests<R> guests) {
+    /**
+     * The state of the wrapped machine, the answers that were given to nodes, and the sessions of clients.
+     *
+     * @param limitBytes the stored limit; 0 if there is none
+     */
+    record Remembered<S, R>(S state, Sessions<R> answered, Guests<R> guests, long limitBytes) {
 
-        /** Without guests. */
+        /** Without guests and limit. */
         Remembered(final S state, final Sessions<R> answered) {
-            this(state, answered, Guests.none());
+            this(state, answered, Guests.none(), 0);
         }
 
         Remembered<S, R> with(final Guests<R> others) {
-            return new Remembered<>(state, answered, others);
+            return new Remembered<>(state, answered, others, limitBytes);
+        }
+
+        Remembered<S, R> with(final Sessions<R> others) {
+            return new Remembered<>(state, others, guests, limitBytes);
+        }
+
+        Remembered<S, R> withState(final S other) {
+            return new Remembered<>(other, answered, guests, limitBytes);
+        }
+
+        Remembered<S, R> withLimit(final long bytes) {
+            return new Remembered<>(state, answered, guests, bytes);
         }
     }
 
@@ -113,7 +149,9 @@ final class RepeatableMachine<S, C, R>
 
     @Override
     public Remembered<S, R> withoutGuests(final Remembered<S, R> state) {
-        return rules == null ? state : new Remembered<>(rules.machine().forOlderBuild(state.state()), state.answered());
+        return rules == null
+                ? state
+                : state.withState(rules.machine().forOlderBuild(state.state())).with(Guests.none());
     }
 
     @Override
@@ -123,9 +161,17 @@ final class RepeatableMachine<S, C, R>
 
     @Override
     public Remembered<S, R> inFirstEdition(final Remembered<S, R> state) {
-        return rules == null
-                ? state
-                : new Remembered<>(rules.machine().inFirstEdition(state.state()), state.answered(), state.guests());
+        return rules == null ? state : state.withState(rules.machine().inFirstEdition(state.state()));
+    }
+
+    @Override
+    public boolean storesLimit(final Remembered<S, R> state) {
+        return state.limitBytes() > 0;
+    }
+
+    @Override
+    public Remembered<S, R> withoutLimit(final Remembered<S, R> state) {
+        return state.withLimit(0);
     }
 
     @Override
@@ -139,9 +185,13 @@ final class RepeatableMachine<S, C, R>
         final Sessions<R> answered = state.answered();
         final Place client = command.client();
         if (hasSessions && client.equals(Place.NONE)) {
-            return new Applied<>(
-                    new Remembered<>(state.state(), answered.begin(place), state.guests()),
-                    new Result<>(place, true, null));
+            return new Applied<>(state.with(answered.begin(place)), new Result<>(place, true, null));
+        }
+        if (command.upkeep() instanceof Upkeep.Limit limit) {
+            return new Applied<>(state.withLimit(limit.bytes()), new Result<>(client, true, null));
+        }
+        if (command.upkeep() instanceof Upkeep.Leap leap && leap.isValidAt(place)) {
+            return leap(execute(state, command, sender, place), leap, sender, place);
         }
         if (command.guest() != null && !(command.guest() instanceof GuestCommand.Send)) {
             return new Applied<>(rules.apply(state, command.guest(), sender, place), new Result<>(client, true, null));
@@ -156,6 +206,24 @@ final class RepeatableMachine<S, C, R>
         return send.number() == 0
                 ? execute(state, command, guest.member(), place)
                 : rules.write(state, command, send, guest, place);
+    }
+
+    /** Adds the other ticks of a leap to its first one, if that has counted. */
+    private Applied<Remembered<S, R>, Result<R>> leap(
+            final Applied<Remembered<S, R>, Result<R>> first,
+            final Upkeep.Leap leap,
+            final GroupMember sender,
+            final Place place) {
+        final R answer = first.result().answer();
+        if (!(machine instanceof TimedMachine<S, C, R> timed) || answer == null || !timed.hasCounted(answer)) {
+            return first;
+        }
+        S next = first.state().state();
+        for (int counted = 1; counted < leap.ticks(); counted++) {
+            next = machine.apply(next, timed.tick(timed.timeOf(next).tick() + 1), sender, place)
+                    .state();
+        }
+        return new Applied<>(first.state().withState(next), first.result());
     }
 
     private Applied<Remembered<S, R>, Result<R>> execute(
@@ -176,7 +244,8 @@ final class RepeatableMachine<S, C, R>
                         hasSessions
                                 ? answered.with(client, command.number(), command.heardBelow(), applied.result())
                                 : answered,
-                        state.guests()),
+                        state.guests(),
+                        state.limitBytes()),
                 new Result<>(client, true, applied.result()));
     }
 
@@ -185,7 +254,7 @@ final class RepeatableMachine<S, C, R>
             final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         return rules == null
                 ? new Remembered<>(machine.retain(state.state(), stayed, place), state.answered())
-                : rules.retain(state, stayed, place);
+                : rules.retain(stayed.contains(LogEntry.Agreed.UPKEEP) ? state : withoutLimit(state), stayed, place);
     }
 
     @Override
@@ -198,7 +267,8 @@ final class RepeatableMachine<S, C, R>
     /** A backup has no guests. */
     @Override
     public Remembered<S, R> forBackup(final Remembered<S, R> state) {
-        return new Remembered<>(InspectableMachine.forBackup(machine, state.state()), state.answered());
+        return state.withState(InspectableMachine.forBackup(machine, state.state()))
+                .with(Guests.none());
     }
 
     @Override
@@ -210,25 +280,25 @@ final class RepeatableMachine<S, C, R>
         return new Remembered<>(
                 inspectable.renumbered(state.state(), places),
                 state.answered().withEach(renumber),
-                rules == null ? state.guests() : state.guests().withEach(renumber, rules.machine()::bytesOf));
+                rules == null ? state.guests() : state.guests().withEach(renumber, rules.machine()::bytesOf),
+                state.limitBytes());
     }
 
     @Override
     public Remembered<S, R> beginningAt(final Remembered<S, R> state, final Place place) {
-        return new Remembered<>(
-                InspectableMachine.beginningAt(machine, state.state(), place), state.answered(), state.guests());
+        return state.withState(InspectableMachine.beginningAt(machine, state.state(), place));
     }
 
     @Override
     public Footprint footprintOf(final Remembered<S, R> state) {
         final Footprint size = InspectableMachine.footprintOf(machine, state.state());
-        return state.guests().isEmpty()
+        return state.guests().isEmpty() && !storesLimit(state)
                 ? size
                 : new Footprint(
                         size.whenFull(),
                         size.heapBytes() + state.guests().heapBytes(),
                         size.bytes(),
-                        size.limitBytes(),
+                        storesLimit(state) ? state.limitBytes() : size.limitBytes(),
                         size.entries());
     }
 
@@ -239,7 +309,7 @@ final class RepeatableMachine<S, C, R>
         return new PayloadCodec<>() {
             @Override
             public byte[] encode(final Numbered<C> numbered) {
-                final byte[] command = GuestCodecs.encode(numbered, commands);
+                final byte[] command = UpkeepCodecs.encode(numbered.upkeep(), GuestCodecs.encode(numbered, commands));
                 return ByteBuffer.allocate(4 * Long.BYTES + 1 + command.length)
                         .putLong(numbered.client().life())
                         .putLong(numbered.client().index())
@@ -258,9 +328,12 @@ final class RepeatableMachine<S, C, R>
                     final long number = buffer.getLong();
                     final long heardBelow = buffer.getLong();
                     final boolean isRepeated = buffer.get() != 0;
-                    final GuestCommand guest = hasGuests ? GuestCodecs.takeCommand(buffer) : null;
-                    final C command = client.equals(Place.NONE) ? null : GuestCodecs.takeRest(buffer, guest, commands);
-                    return new Numbered<>(client, number, heardBelow, isRepeated, guest, command);
+                    final Upkeep upkeep = hasGuests ? UpkeepCodecs.take(buffer) : null;
+                    final GuestCommand guest = hasGuests && upkeep == null ? GuestCodecs.takeCommand(buffer) : null;
+                    final C command = client.equals(Place.NONE) || upkeep instanceof Upkeep.Limit
+                            ? null
+                            : GuestCodecs.takeRest(buffer, guest, commands);
+                    return new Numbered<>(client, number, heardBelow, isRepeated, guest, upkeep, command);
                 } catch (final BufferUnderflowException e) {
                     throw new UnreadableMessageException("a command has " + payload.length + " bytes", e);
                 }

@@ -126,6 +126,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             final ActorRef<Command<S, C, R>> self = getContext().getSelf();
             final long number = call.draft().addTo(client, call.scope(), call.client());
             call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
+        } else if (message instanceof ReplicaSignal.CallLimit<S, C, R> call) {
+            final ActorRef<Command<S, C, R>> self = getContext().getSelf();
+            final long number = client.add(call.request());
+            call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
         } else if (message instanceof ReplicaSignal.Abandoned<S, C, R> abandoned) {
             client.expire(abandoned.call());
         } else if (message instanceof CallDestroy<S, C, R> call) {

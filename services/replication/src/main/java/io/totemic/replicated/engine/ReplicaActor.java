@@ -259,6 +259,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             if (ended.isEmpty()) {
                 onInput(message);
                 applyEffects();
+                if (ended.isEmpty() && core.standing() == Standing.CATCHING_UP) {
+                    resources.account().refusalToGrow().ifPresent(this::leaveAsTooSmall);
+                }
             } else if (message instanceof OfNode<S, C, R> ofNode) {
                 StartingReplica.onNode(ofNode.command());
             } else if (eraser != null) {
@@ -278,6 +281,16 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             }
             throw thrown;
         }
+    }
+
+    /** To the other replicas this is like a crash, which is what would follow otherwise. */
+    private void leaveAsTooSmall(final String reason) {
+        report.onTooSmall(reason);
+        group.leave();
+        local.discard();
+        lives.close();
+        resources.account().close();
+        end(ServiceEnd.Kind.FAILED.because(reason));
     }
 
     private void end(final ServiceEnd reason) {

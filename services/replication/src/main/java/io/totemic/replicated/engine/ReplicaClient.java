@@ -7,9 +7,11 @@ package io.totemic.replicated.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
+import io.totemic.budget.Fill;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.log.NodeLoggers;
 import io.totemic.memory.SendCredit;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.RareBranch;
@@ -49,6 +51,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.slf4j.Logger;
 
 /**
  * The one way from a service to its replica: numbers, bounds, batches and repeats the calls of this node. Commands are
@@ -59,6 +62,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * Source: {@code docs/decisions/0110-one-client-layer.md}.
  */
 public final class ReplicaClient<S, C, R> {
+    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** After so long without an answer, the credit of these commands goes to the other states of the node. */
@@ -88,6 +92,7 @@ public final class ReplicaClient<S, C, R> {
         RESUME,
         CHECK_PROGRESS,
         TICK,
+        LAST_TICKS,
         GUESTS,
         DESTROY,
         END_DRAINING,
@@ -166,7 +171,11 @@ public final class ReplicaClient<S, C, R> {
         patience = new Patience<>(
                 timers, type.timeout(), due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
         reception = new Reception<>(this, SchedulerClock.of(context.getSystem()));
-        ticks = new TickTimer<>(SchedulerClock.of(context.getSystem()), this, type.machine());
+        ticks = new TickTimer<>(
+                SchedulerClock.of(context.getSystem()),
+                this,
+                type.machine(),
+                new Farewell(services.users(), context.getSystem().scheduler(), () -> soon(Task.LAST_TICKS)));
         closing = new Closing(this, type.timeout(), () -> services.registry().onClosing(self.path()));
         if (lacksName()) {
             requestName();
@@ -182,13 +191,14 @@ public final class ReplicaClient<S, C, R> {
         final PayloadCodec<Remembered<S, R>> remembered = results.map(known -> RepeatableMachine.states(states, known))
                 .orElseGet(() -> WithoutSessions.states(states));
         final boolean hasGuests = type.machine() instanceof HostingMachine<S, C, R>;
+        final PayloadCodec<Remembered<S, R>> withGuests = type.machine() instanceof HostingMachine<S, C, R> hosting
+                ? GuestCodecs.states(remembered, results, hosting::bytesOf)
+                : remembered;
         return settings.with(
                 type.hasSessions()
                         ? RepeatableMachine.commands(settings.commands(), hasGuests)
                         : WithoutSessions.commands(settings.commands(), hasGuests),
-                type.machine() instanceof HostingMachine<S, C, R> hosting
-                        ? GuestCodecs.states(remembered, results, hosting::bytesOf)
-                        : remembered);
+                hasGuests && type.hasSessions() ? UpkeepCodecs.states(withGuests) : withGuests);
     }
 
     /** What the actor of the service must be sent, so that this request reaches {@link #on}. */
@@ -241,6 +251,7 @@ public final class ReplicaClient<S, C, R> {
 
     /** Adds a command, and returns its number. */
     public long add(final Request<S, C, R> request) {
+        ticks.catchUp();
         lastNumber++;
         if (ended.isPresent()) {
             request.answer(new Refused<>(ended.orElseThrow().explanation()));
@@ -342,7 +353,7 @@ public final class ReplicaClient<S, C, R> {
     public void end(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
         credit.close();
-        ticks.stop();
+        ticks.end();
         reception.end(ended.orElseThrow());
         final String why = ended.orElseThrow().explanation();
         List.copyOf(calls.keySet()).forEach(number -> giveUp(number, new Refused<>(why), new Unknown<>(why)));
@@ -383,6 +394,7 @@ public final class ReplicaClient<S, C, R> {
                 case RESUME -> resume();
                 case CHECK_PROGRESS -> checkProgress();
                 case TICK -> ticks.onDue();
+                case LAST_TICKS -> ticks.onLeaving();
                 case GUESTS -> reception.onDue();
                 case DESTROY -> closing.askToDestroy();
                 case END_DRAINING -> closing.onDrainingOver();
@@ -408,7 +420,15 @@ public final class ReplicaClient<S, C, R> {
     }
 
     private void onObserved(final Observation<Remembered<S, R>> observation) {
-        latest = observation.with(observation.view().state().state());
+        final Remembered<S, R> shown = observation.view().state();
+        if (latest != null && latest.limitBytes() > 0 && shown.limitBytes() == 0 && lacksUpkeep(observation)) {
+            REPLICA.warn(
+                    "{}: its limit of {} is gone, because a node runs a build that stores none. Set it again when all"
+                            + " nodes are upgraded",
+                    type.group(),
+                    Fill.of(latest.limitBytes()));
+        }
+        latest = observation.with(shown.state(), shown.limitBytes());
         patience.inVain(latest.isLost());
         if (ended.isEmpty()) {
             ticks.onObserved(latest);
@@ -418,6 +438,10 @@ public final class ReplicaClient<S, C, R> {
         observer.accept(latest);
         latest.ended().ifPresent(this::end);
         resume();
+    }
+
+    private static boolean lacksUpkeep(final Observation<?> observation) {
+        return observation.view().isServing() && !Upkeep.isKnownTo(observation.capabilities()::has);
     }
 
     private void onNamed(final Answer<Result<R>> answer) {

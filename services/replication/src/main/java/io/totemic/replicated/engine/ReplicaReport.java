@@ -267,4 +267,8 @@ final class ReplicaReport {
             REPLICA.warn("{}: reads are ordered until all nodes are set to leased reads, and support them", group);
         }
     }
+
+    void onTooSmall(final String reason) {
+        REPLICA.error("{}: {}", group, reason);
+    }
 }

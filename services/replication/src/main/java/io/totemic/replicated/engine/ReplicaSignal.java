@@ -120,6 +120,9 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
     record CallDraft<S, C, R>(Draft<S, C> draft, LockScope scope, Reply<?> interest, Consumer<Answer<R>> client)
             implements ReplicaSignal<S, C, R> {}
 
+    /** Stores the limit of the state. */
+    record CallLimit<S, C, R>(LimitRequest<S, C, R> request, Reply<?> interest) implements ReplicaSignal<S, C, R> {}
+
     record Abandoned<S, C, R>(long call) implements ReplicaSignal<S, C, R> {}
 
     record CallDestroy<S, C, R>(Future<?> interest, Consumer<Answer<Void>> client) implements ReplicaSignal<S, C, R> {}

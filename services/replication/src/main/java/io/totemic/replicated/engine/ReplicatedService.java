@@ -134,6 +134,15 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         return call(0, (interest, client) -> new CallRead<>(true, false, (answer, isLatest) -> client.accept(answer)));
     }
 
+    /** Stores the limit that {@link Observation#limitBytes} shows on all nodes. Only for a {@link HostingMachine}. */
+    public CompletionStage<Void> storeLimit(final long bytes) {
+        return this.<R>call(
+                        0,
+                        (interest, client) ->
+                                new ReplicaSignal.CallLimit<>(new LimitRequest<>(bytes, client), interest))
+                .thenAccept(done -> {});
+    }
+
     /** Erases the state on all nodes, and closes it there. */
     public CompletionStage<Void> destroy() {
         return call(0, ReplicaSignal.CallDestroy::new);

@@ -43,6 +43,11 @@ public interface Request<S, C, R> {
         return Optional.empty();
     }
 
+    /** What is sent with the command now, or in its place. */
+    default Optional<Upkeep> upkeep(final Observation<S> replica) {
+        return Optional.empty();
+    }
+
     /** Why the command cannot be sent to the members that this replica has now; empty if it can. */
     default Optional<String> refusalOn(final Observation<S> replica) {
         return Optional.empty();

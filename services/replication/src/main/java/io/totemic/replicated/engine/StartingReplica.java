@@ -139,6 +139,15 @@ final class StartingReplica<S, C, R> {
         }
     }
 
+    /** The file is not read, because its state would not fit into the heap. */
+    private static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private TooLarge(final String reason) {
+            super(reason, null, false, false);
+        }
+    }
+
     private final ActorContext<Command<S, C, R>> context;
     private final StashBuffer<Command<S, C, R>> early;
     private final TotemicNode node;
@@ -234,12 +243,20 @@ final class StartingReplica<S, C, R> {
         // Even a streamed file needs a turn: its snapshot may be far larger than the state at the end of its log.
         final HeavyWork.Permit permit = memory.permit();
         context.pipeToSelf(
-                turn.submit(file -> permit.ask(file.lengthBytes()), file -> read(file, permit)),
+                turn.submit(file -> askForRoom(file, permit), file -> read(file, permit)),
                 (found, failure) -> new FileRead<>(turn, found, failure));
+    }
+
+    private CompletableFuture<?> askForRoom(final RecordFile file, final HeavyWork.Permit permit) {
+        final long lengthBytes = file.lengthBytes();
+        return resources.services().budget().whenStoredStatesCount().thenCompose(counted -> permit.ask(lengthBytes));
     }
 
     private LogReplay.Loaded<S> read(final RecordFile file, final HeavyWork.Permit permit) {
         try (permit) {
+            resources.account().refusalToGrow().ifPresent(reason -> {
+                throw new TooLarge(reason);
+            });
             file.onProgress(permit::onProgress);
             return new LogReplay<>(group, machine, settings)
                     .read(
@@ -348,6 +365,9 @@ final class StartingReplica<S, C, R> {
             return Behaviors.same();
         }
         REPLICA.error("{}: {}", group, read.failure().getMessage(), read.failure());
+        if (read.failure() instanceof TooLarge) {
+            resources.account().close();
+        }
         return refuse(String.valueOf(read.failure().getMessage()));
     }
 

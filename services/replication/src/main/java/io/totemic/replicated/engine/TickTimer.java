@@ -6,6 +6,7 @@ package io.totemic.replicated.engine;
 
 import io.totemic.calls.SchedulerClock;
 import io.totemic.protocol.RingId;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -14,10 +15,14 @@ import io.totemic.replicated.engine.core.GuardInterval;
 import io.totemic.replicated.engine.core.Pace;
 import io.totemic.replicated.engine.core.Timed;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * Proposes the ticks of a {@link TimedMachine} when its {@link Pace} allows them. There are no ticks while nothing can
  * end, or while the replica does not serve.
+ *
+ * <p>While nothing ends soon, ticks are put off, and then counted by one {@link Upkeep.Leap}. That goes before any
+ * other command of this node. Source: {@code docs/decisions/0141-waiting-costs-nothing.md}.
  */
 public final class TickTimer<S, C, R> {
     /** The node whose tick was counted proposes the next one. The others wait a little longer. */
@@ -30,6 +35,7 @@ public final class TickTimer<S, C, R> {
 
     private final SchedulerClock clock;
     private final ReplicaClient<S, C, R> replica;
+    private final Farewell farewell;
     private final GuardInterval guard = new GuardInterval();
 
     /** Null while there are no ticks. */
@@ -41,6 +47,16 @@ public final class TickTimer<S, C, R> {
     private long replacements;
     private RingId ring;
     private boolean isFirst;
+    private boolean isLeaving;
+
+    /** The place of the state that the pace knows. */
+    private Place seen;
+
+    /** The tick at which this replica last began to serve. */
+    private long firstTick;
+
+    /** How many ticks must be due before they are proposed. */
+    private int stride = 1;
 
     /** The last tick that this node has proposed at this pace, unless that has failed; else null. */
     private Proposal proposal;
@@ -48,7 +64,12 @@ public final class TickTimer<S, C, R> {
     /** When the last wait for a tick ended, which is no part of a round trip. */
     private long releasedNs;
 
-    TickTimer(final SchedulerClock clock, final ReplicaClient<S, C, R> replica, final StateMachine<S, C, R> machine) {
+    TickTimer(
+            final SchedulerClock clock,
+            final ReplicaClient<S, C, R> replica,
+            final StateMachine<S, C, R> machine,
+            final Farewell farewell) {
+        this.farewell = farewell;
         this.machine = machine instanceof TimedMachine<S, C, R> timed ? timed : null;
         this.clock = clock;
         this.replica = replica;
@@ -62,7 +83,7 @@ public final class TickTimer<S, C, R> {
         final View<S> view = observation.view();
         final Timed time = machine.timeOf(view.state());
         final boolean isRunning = view.isServing() && time.isTimed();
-        if (pace != null && !(isRunning && view.ring().equals(ring))) {
+        if (pace != null && !(isRunning && view.ring().equals(ring) && observation.replacements() == replacements)) {
             interruption = new Interruption(pace, clock.nowNs());
             stop();
         }
@@ -71,27 +92,61 @@ public final class TickTimer<S, C, R> {
             interruption = null;
         }
         replacements = observation.replacements();
+        seen = view.place();
         if (isRunning && pace == null) {
             ring = view.ring();
             pace = interruption == null
                     ? new Pace(time, clock.nowNs())
                     : interruption.pace.resumed(time, interruption.atNs, clock.nowNs());
             interruption = null;
+            firstTick = time.tick();
+            stride = 1;
             await(0);
         } else if (isRunning) {
             final long before = pace.next();
+            final int strideBefore = stride;
             pace.onState(time, clock.nowNs());
-            if (pace.next() != before) {
-                if (isHolding()) {
-                    withdraw();
-                }
+            stride = mayLeap(observation) && !isLeaving ? Pace.strideOf(time, firstTick) : 1;
+            if (pace.next() != before && isHolding()) {
+                withdraw();
+            }
+            if (pace.next() != before || stride != strideBefore) {
                 await(0);
             }
         }
     }
 
+    private boolean mayLeap(final Observation<S> observation) {
+        return machine instanceof HostingMachine<?, ?, ?> && Upkeep.isKnownTo(observation.capabilities()::has);
+    }
+
+    /** Proposes the ticks that were put off, so that the next command does not count from a time that is long past. */
+    void catchUp() {
+        if (pace != null && pace.isPuttingOff() && !isProposed() && pace.untilDueNs(clock.nowNs()) <= 0) {
+            propose(false);
+        }
+    }
+
+    /** The service or its node is about to end, and may be the last to know how much time has passed. */
+    void onLeaving() {
+        isLeaving = true;
+        stride = 1;
+        catchUp();
+        if (proposal == null) {
+            farewell.letGo();
+        }
+        if (pace != null) {
+            await(0);
+        }
+    }
+
+    void end() {
+        stop();
+        farewell.letGo();
+    }
+
     /** The last tick that this node has seen may be one that the others never had, so its successor is withdrawn. */
-    void stop() {
+    private void stop() {
         pace = null;
 
         if (proposal != null) {
@@ -118,12 +173,20 @@ public final class TickTimer<S, C, R> {
     }
 
     private void await(final long atLeastNs) {
-        final long delayNs = pace.untilDueNs(clock.nowNs()) + (isFirst || isHolding() ? 0 : FOR_OTHERS_NS);
+        pace.putOff(stride - 1, clock.nowNs());
+        if (stride > 1) {
+            farewell.expect();
+        }
+        final long delayNs = untilProposalNs() + (isFirst || isHolding() ? 0 : FOR_OTHERS_NS);
         replica.later(ReplicaClient.Task.TICK, Duration.ofNanos(Math.max(atLeastNs, delayNs)));
     }
 
+    private long untilProposalNs() {
+        return pace.untilDueNs(clock.nowNs()) + (isHolding() ? 0 : (stride - 1) * Pace.PERIOD_NS);
+    }
+
     void onDue() {
-        if (pace != null && !proposeIfDue()) {
+        if (pace != null && (untilProposalNs() > 0 || !proposeIfDue())) {
             // A write has delayed the tick.
             await(0);
         }
@@ -141,7 +204,7 @@ public final class TickTimer<S, C, R> {
             propose(true);
             await(0);
         }
-        return pace.spareTicks(clock.nowNs(), isProposed());
+        return pace.spareTicks(clock.nowNs(), isProposed() ? proposal.leap.ticks() : 0);
     }
 
     /** Measures the round trip of a write that is sent next. Returns what is to be run at its answer. */
@@ -179,17 +242,22 @@ public final class TickTimer<S, C, R> {
     }
 
     private void propose(final boolean isHeld) {
-        final Proposal next = new Proposal(pace.next(), isHeld);
+        final Proposal next = new Proposal(
+                pace.next(),
+                new Upkeep.Leap(seen, Math.min(Upkeep.Leap.TICKS_MAX, pace.ticksToPropose(clock.nowNs()))),
+                isHeld);
         proposal = next;
         next.command = replica.add(next);
     }
 
     private final class Proposal implements Request<S, C, R> {
         private final long tick;
+        private final Upkeep.Leap leap;
         private long command;
         private boolean isHeld;
 
-        private Proposal(final long tick, final boolean isHeld) {
+        private Proposal(final long tick, final Upkeep.Leap leap, final boolean isHeld) {
+            this.leap = leap;
             this.tick = tick;
             this.isHeld = isHeld;
         }
@@ -204,6 +272,11 @@ public final class TickTimer<S, C, R> {
             return machine.tick(tick);
         }
 
+        @Override
+        public Optional<Upkeep> upkeep(final Observation<S> observation) {
+            return leap.ticks() > 1 && mayLeap(observation) ? Optional.of(leap) : Optional.empty();
+        }
+
         /** A node that refuses writes must still keep the time. */
         @Override
         public boolean isAdmitted() {
@@ -212,6 +285,9 @@ public final class TickTimer<S, C, R> {
 
         @Override
         public void answer(final Answer<R> answer) {
+            if (isLeaving) {
+                farewell.letGo();
+            }
             if (!equals(proposal)) {
                 return;
             }

@@ -35,7 +35,13 @@ public final class RepeatableTargets {
         final Remembered<S, R> state = withGuest(repeatable, example);
         return new CodecTarget<>(
                 RepeatableMachine.commands(commands, true),
-                Stream.concat(Stream.of(numbered(1, example), numbered(2, example)), ofGuest(example))
+                Stream.concat(
+                                Stream.of(
+                                        numbered(1, example),
+                                        numbered(2, example),
+                                        new Numbered<>(CLIENT, 7, 7, false, null, new Upkeep.Leap(CLIENT, 60), example),
+                                        new Numbered<C>(CLIENT, 8, 8, false, null, new Upkeep.Limit(4_096), null)),
+                                ofGuest(example))
                         .toList(),
                 command -> repeatable.apply(state, command, SENDER, PLACE));
     }
@@ -48,8 +54,11 @@ public final class RepeatableTargets {
             final C example) {
         final RepeatableMachine<S, C, R> repeatable = new RepeatableMachine<>(machine, true);
         return new CodecTarget<>(
-                RepeatableMachine.states(states, results),
-                List.of(after(repeatable, example), withGuest(repeatable, example)),
+                UpkeepCodecs.states(RepeatableMachine.states(states, results)),
+                List.of(
+                        after(repeatable, example),
+                        after(repeatable, example).withLimit(4_096),
+                        withGuest(repeatable, example)),
                 state -> repeatable.apply(state, numbered(2, example), SENDER, PLACE));
     }
 

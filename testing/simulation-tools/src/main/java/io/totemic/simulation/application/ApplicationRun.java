@@ -130,6 +130,7 @@ public final class ApplicationRun {
             }
             if (setup.isOlderBuild()) {
                 final Capabilities newest = Capabilities.NONE
+                        .plus(Capability.UPKEEP.number())
                         .plus(Capability.CONTAINED_FAILURES.number())
                         .plus(Capability.LASTING_SESSIONS.number())
                         .plus(Capability.JOINT_GUARANTEES.number())

@@ -94,6 +94,11 @@ public enum HistoryKind {
     /** A topic on nodes, a keeper and clients: each subscriber must see the one log, with declared gaps. */
     TOPIC(TopicHistory::new),
 
+    /**
+     * Long TTLs, delays and ages in states that are mostly idle, and stored limits: nothing ends early or very late.
+     */
+    WAITING(WaitingHistory::new),
+
     /** Roles in each model, with listeners that are slow and throw, and nodes that drain. */
     ROLES(RoleHistory::new),
     /** Clients of keepers that pause, drift, are cut off and lose their nodes, with locks, an election and a map. */

@@ -44,6 +44,7 @@ final class TopicLedger {
 
     private final Supplier<Duration> clock;
     private final Retention retention;
+    private final Retention most;
     private final boolean mayLose;
     private final Map<Long, Publication> calls = new TreeMap<>();
     private final Map<Long, Place> places = new TreeMap<>();
@@ -55,7 +56,10 @@ final class TopicLedger {
     private final Map<String, String> firstMistakes = new LinkedHashMap<>();
     private Place lastConfirmed = Place.NONE;
 
-    TopicLedger(final Supplier<Duration> clock, final Retention retention, final boolean mayLose) {
+    /** The topic must keep what {@code retention} allows, and nothing beyond {@code most}. */
+    TopicLedger(
+            final Supplier<Duration> clock, final Retention retention, final Retention most, final boolean mayLose) {
+        this.most = most;
         this.clock = clock;
         this.retention = retention;
         this.mayLose = mayLose;
@@ -142,8 +146,8 @@ final class TopicLedger {
         final long bytes =
                 retained.stream().mapToLong(place -> bytesOf(log.get(place))).sum();
         check(
-                retained.size() <= retention.events() && bytes <= retention.bytes(),
-                () -> "Bounds: " + retained.size() + " events of " + bytes + " bytes exceed " + retention);
+                retained.size() <= most.events() && bytes <= most.bytes(),
+                () -> "Bounds: " + retained.size() + " events of " + bytes + " bytes exceed " + most);
     }
 
     void checkSubscribers() {

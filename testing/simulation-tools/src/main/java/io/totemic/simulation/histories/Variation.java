@@ -104,7 +104,7 @@ public record Variation(
                     QUEUE,
                     LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
-            case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER, MOVES ->
+            case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER, MOVES, WAITING ->
                 EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.DEVICE);
             // The operator gives the nodes votes that a device does not allow.
             case PEOPLE, KEPT_PEOPLE -> EnumSet.complementOf(EnumSet.of(Setting.DEVICE));
@@ -129,6 +129,8 @@ public record Variation(
             case PEOPLE, KEPT_PEOPLE, KEPT_MAP, KEPT_DURABLE -> List.of(3, 4, 5, 5);
             // These are hosts, of which one may be a spare.
             case APPLICATION -> List.of(3, 4, 4, 4, 5, 5);
+            // It runs for many minutes.
+            case WAITING -> List.of(3, 3, 4);
             case MANY_NODES -> List.of(8, 8, 12, 16);
             default -> List.of(3, 3, 4, 4, 5, 5, 6, 7);
         };

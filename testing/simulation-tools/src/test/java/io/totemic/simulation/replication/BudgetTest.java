@@ -96,12 +96,16 @@ final class BudgetTest {
         assertThat(fill(cluster, first)).isEqualTo(89);
 
         assertThat(refusalOf(cluster, second.put(0, VALUE)))
+                .as("the reserve of small states")
+                .isEmpty();
+        assertThat(refusalOf(cluster, second.put(1, VALUE)))
                 .get()
                 .asString()
                 .contains("1 of 1 MiB, the budget of node 3", "totemic.replicas.budget");
         assertThat(refusalOf(cluster, first.put(0, VALUE))).isEmpty();
         assertThat(refusalOf(cluster, first.remove(0))).isEmpty();
-        assertThat(refusalOf(cluster, second.put(0, VALUE))).isEmpty();
+        assertThat(refusalOf(cluster, first.remove(1))).isEmpty();
+        assertThat(refusalOf(cluster, second.put(1, VALUE))).isEmpty();
         assertThat(useOn(cluster, 1).refusals()).isEqualTo(2);
         assertThat(useOn(cluster, 1).smallestNode()).contains(NodeId.of(3));
     }

@@ -387,6 +387,11 @@ final class Agreement {
         return admitsGuests() && capabilities.has(Capability.CONTAINED_FAILURES);
     }
 
+    /** Whether all members know stored limits, leaps, and topics that give way. */
+    boolean admitsUpkeep() {
+        return admitsGuests() && capabilities.has(Capability.UPKEEP);
+    }
+
     /** Whether all members know the sessions of clients. */
     boolean admitsGuests() {
         return capabilities.has(Capability.LASTING_SESSIONS);

@@ -127,13 +127,17 @@ final class CatchUp {
         }
         final Optional<Version> base = earliestBase(agreement.basesOfLagging())
                 .filter(earliest -> agreement.admitsGuests() || !tail.mayHaveGuestsAfter(earliest))
-                .filter(earliest -> agreement.admitsSecondEdition() || !tail.mayNeedSecondEditionAfter(earliest));
+                .filter(earliest -> agreement.admitsSecondEdition() || !tail.mayNeedSecondEditionAfter(earliest))
+                .filter(earliest -> agreement.admitsUpkeep() || !tail.mayHaveUpkeepAfter(earliest));
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
         } else {
             out.add(new StateEffect.TakeSnapshot(
-                    agreement.round(), agreement.admitsGuests(), agreement.admitsSecondEdition()));
+                    agreement.round(),
+                    agreement.admitsGuests(),
+                    agreement.admitsSecondEdition(),
+                    agreement.admitsUpkeep()));
         }
     }
 

@@ -87,6 +87,9 @@ final class History {
         if (settings.hasGuests() && agreement.admitsGuests() && !agreement.isNewLife()) {
             stayed.add(LogEntry.Agreed.GUESTS);
         }
+        if (settings.hasGuests() && agreement.admitsUpkeep()) {
+            stayed.add(LogEntry.Agreed.UPKEEP);
+        }
         if (settings.hasEditions() && agreement.admitsSecondEdition()) {
             stayed.add(LogEntry.Agreed.SECOND_EDITION);
         }

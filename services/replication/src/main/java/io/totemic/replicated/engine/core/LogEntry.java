@@ -73,6 +73,9 @@ public sealed interface LogEntry {
         /** Is among those that stayed if all members have capability 40, so that a queue can follow later rules. */
         public static final GroupMember SECOND_EDITION = new GroupMember(NodeId.of(1), -2);
 
+        /** Is among those that stayed if all members have capability 41, so that the state keeps its limit. */
+        public static final GroupMember UPKEEP = new GroupMember(NodeId.of(1), -3);
+
         @Override
         public int sizeBytes() {
             return 1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES;

@@ -94,6 +94,9 @@ public final class LogTail {
     /** The index of the last round that has chosen the second edition of the rules. */
     private long lastOfSecondEdition;
 
+    /** The index of the last round that has allowed the commands of capability 41. */
+    private long lastWithUpkeep;
+
     private Version end = Version.UNKNOWN;
 
     /** An empty tail of a state that is sent in chunks of this length. */
@@ -120,6 +123,9 @@ public final class LogTail {
         }
         if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.SECOND_EDITION)) {
             lastOfSecondEdition = entry.version().index();
+        }
+        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.UPKEEP)) {
+            lastWithUpkeep = entry.version().index();
         }
         if (!end.isKnown()
                 || entry.version().life() != end.life()
@@ -212,5 +218,10 @@ public final class LogTail {
     /** Whether a replica that knows only the first edition would apply the entries after this version wrongly. */
     boolean mayNeedSecondEditionAfter(final Version base) {
         return Long.compareUnsigned(lastOfSecondEdition, base.index()) > 0;
+    }
+
+    /** Whether a replica without capability 41 might meet commands that it cannot read after this version. */
+    boolean mayHaveUpkeepAfter(final Version base) {
+        return Long.compareUnsigned(lastWithUpkeep, base.index()) > 0;
     }
 }

@@ -26,9 +26,21 @@ public final class Pace {
     /** What the ticks lag beyond this is an interruption, in which nobody could refresh an entry. */
     private static final long LAG_MAX_NS = 2 * PERIOD_NS;
 
+    /** The most ticks that one command counts. A crash of all nodes loses as many. */
+    private static final int STRIDE_MAX = 120;
+
+    /** Ticks are put off by at most this part of the time until something ends. */
+    private static final int STRIDES_PER_WAIT = 32;
+
+    /** Spare ticks lengthen a lifetime for good, whether or not the ticks that are late are ever counted. */
+    private static final int SPARE_MAX = 3;
+
     private long tick;
     private Starts starts;
     private long dueNs;
+
+    /** So many ticks may be late on purpose. */
+    private int putOff;
 
     /** For a state of whose past nothing is known. */
     public Pace(final Timed state, final long nowNs) {
@@ -47,7 +59,8 @@ public final class Pace {
         final Pace next = new Pace(state, nowNs);
         next.tick = tick;
         next.starts = starts;
-        next.dueNs = nowNs + (restNs > -NEAR_NS ? restNs : PERIOD_NS);
+        next.putOff = putOff;
+        next.dueNs = nowNs + (restNs > -NEAR_NS - putOff * PERIOD_NS ? restNs : (1 - putOff) * PERIOD_NS);
         next.onState(state, nowNs);
         return next;
     }
@@ -55,7 +68,7 @@ public final class Pace {
     /** The same replica shows a later state, and has served all the time. */
     public void onState(final Timed state, final long nowNs) {
         final long passed = state.tick() - tick;
-        if (passed < 0 || passed > Starts.TICKS_KEPT) {
+        if (passed < 0 || passed > Starts.TICKS_KEPT + putOff || state.starts().hasForgottenAnySince(starts)) {
             dueNs = nowNs + PERIOD_NS;
         } else {
             if (passed > 0) {
@@ -78,16 +91,39 @@ public final class Pace {
 
     /** The time until the next tick may be proposed; negative if it is late. */
     public long untilDueNs(final long nowNs) {
-        return Math.max(dueNs - nowNs, -LAG_MAX_NS);
+        return Math.max(dueNs - nowNs, -LAG_MAX_NS - putOff * PERIOD_NS);
+    }
+
+    /**
+     * How many ticks of this state may come at once. It is no more than have passed since {@code firstTick}, so time
+     * also passes on a node that keeps crashing.
+     */
+    public static int strideOf(final Timed state, final long firstTick) {
+        final long ofWait = (state.nextEnd() - state.tick()) / STRIDES_PER_WAIT;
+        return (int) Math.max(1, Math.min(STRIDE_MAX, Math.min(ofWait, state.tick() - firstTick)));
+    }
+
+    /** From now on, so many ticks may be late on purpose. Those that have been put off already remain due. */
+    public void putOff(final int ticks, final long nowNs) {
+        putOff = (int) Math.max(ticks, Math.min(putOff, -untilDueNs(nowNs) / PERIOD_NS));
+    }
+
+    public boolean isPuttingOff() {
+        return putOff > 0;
+    }
+
+    /** The next tick, and those after it that have been put off and are due. */
+    public int ticksToPropose(final long nowNs) {
+        return 1 + (int) Math.max(0, Math.min(putOff, -untilDueNs(nowNs) / PERIOD_NS));
     }
 
     /**
      * The ticks to add to a lifetime that is written now.
      *
-     * @param isAfterNext whether the write will follow the next tick, because this node has proposed that
+     * @param proposed how many ticks the write will follow, because this node has proposed them
      */
-    public int spareTicks(final long nowNs, final boolean isAfterNext) {
-        final long overNs = NEAR_NS - untilDueNs(nowNs) - (isAfterNext ? PERIOD_NS : 0);
-        return overNs <= 0 ? 0 : (int) (overNs / PERIOD_NS) + 1;
+    public int spareTicks(final long nowNs, final int proposed) {
+        final long overNs = NEAR_NS - untilDueNs(nowNs) - proposed * PERIOD_NS;
+        return overNs <= 0 ? 0 : (int) Math.min(SPARE_MAX, overNs / PERIOD_NS + 1);
     }
 }

@@ -14,8 +14,13 @@ public interface Timed {
     /** Whether anything waits for a tick. */
     boolean isTimed();
 
+    /** No tick before this one ends anything. Only for a state that {@link #isTimed}. */
+    default long nextEnd() {
+        return tick() + 1;
+    }
+
     /** By default a lifetime may have begun just before each tick, so the ticks never make up for lost time. */
     default Starts starts() {
-        return new Starts(tick(), TreePMap.singleton(tick() - 1, tick()));
+        return new Starts(tick(), TreePMap.singleton(tick() - 1, tick()), 0);
     }
 }

@@ -1,0 +1,36 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.replicated.engine;
+
+import io.totemic.protocol.Capability;
+import io.totemic.replicated.Place;
+import java.util.function.Predicate;
+
+/**
+ * What a command does to a map, queue or topic beside the rules of its type. Stored logs are replayed, so these must
+ * keep their meaning.
+ */
+public sealed interface Upkeep {
+
+    /** Whether all members of a ring can read these commands. */
+    static boolean isKnownTo(final Predicate<Capability> ringHas) {
+        return ringHas.test(Capability.UPKEEP) && ringHas.test(Capability.LASTING_SESSIONS);
+    }
+
+    /**
+     * The tick in this command stands for so many. That holds only if the command directly follows the place that its
+     * sender has seen, because a command in between may have begun a lifetime. Otherwise it is one tick.
+     */
+    record Leap(Place after, int ticks) implements Upkeep {
+        static final int TICKS_MAX = 255;
+
+        boolean isValidAt(final Place place) {
+            return place.life() == after.life() && place.index() == after.index() + 1;
+        }
+    }
+
+    /** Stores the limit that all writers go by from now on; 0 leaves it to their settings again. */
+    record Limit(long bytes) implements Upkeep {}
+}
