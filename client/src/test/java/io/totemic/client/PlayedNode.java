@@ -44,6 +44,9 @@ final class PlayedNode implements Transport {
 
     List<Long> due;
 
+    /** Whether {@link #answers} decides about sessions too. */
+    boolean isFull;
+
     private final int version;
     private final TreeSet<Timer> timers =
             new TreeSet<>(Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
@@ -114,7 +117,7 @@ final class PlayedNode implements Transport {
             return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null, due);
         }
         received.add(call);
-        return call instanceof Call.OpenSession
+        return call instanceof Call.OpenSession && !isFull
                 ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, null)
                 : answers.apply(call);
     }

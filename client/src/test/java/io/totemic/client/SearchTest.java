@@ -58,4 +58,16 @@ final class SearchTest {
 
         assertThat(node.openLines).isLessThanOrEqualTo(1);
     }
+
+    @Test
+    void shouldPassOverANodeThatIsFullUnlessItHasTheSession() {
+        search();
+        node.answers = call -> new Answer.Checked(2, List.of(), List.of(), true);
+        node.runFor(Duration.ofSeconds(4));
+        assertThat(found).isEmpty();
+
+        node.answers = call -> new Answer.Checked(1, List.of(), List.of(), true);
+        node.runFor(Duration.ofSeconds(1));
+        assertThat(found).isNotEmpty();
+    }
 }

@@ -6,9 +6,11 @@ package io.totemic.management;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.TlsSocket;
+import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.BufferedReader;
@@ -16,11 +18,14 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests as the HTTP libraries of other languages frame them. */
 @Tag("full")
@@ -147,6 +154,88 @@ final class FramingTest {
                 .isEqualTo(415);
         assertThat(reply(sendInChunks("count?forms=tipped", "{'map':'m'}")).status())
                 .isEqualTo(400);
+    }
+
+    private static String call(final String token) {
+        return "POST /client/get HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer " + token
+                + "\r\nContent-Length: 21\r\n\r\n{\"map\":\"m\",\"key\":\"k\"}";
+    }
+
+    private Socket connectPlainly() throws IOException {
+        final Socket socket = new Socket(InetAddress.getLoopbackAddress(), site.plainPort);
+        sockets.add(socket);
+        socket.setSoTimeout(30_000);
+        socket.setTcpNoDelay(true);
+        return socket;
+    }
+
+    @Test
+    void shouldAnswerPipelinedRequestsOfAllKindsInTheirOrder() throws Exception {
+        final String alive = "GET /alive HTTP/1.1\r\nHost: localhost\r\n\r\n";
+        final String rest = call("a-token-that-is-wrong") + call(ClientSite.TOKEN) + alive + call("wrong-again");
+
+        final Socket socket = send("POST /client/nothing", "Content-Length: 2", "{}" + rest);
+
+        for (final int status : List.of(404, 401, 200, 200, 401)) {
+            assertThat(reply(socket).status()).isEqualTo(status);
+        }
+    }
+
+    @Test
+    void shouldAnswerACallThatComesByteByByteFromAClientThatThenClosesItsSide() throws Exception {
+        final Socket socket = connectPlainly();
+
+        for (final byte each : call(ClientSite.TOKEN).getBytes(UTF_8)) {
+            socket.getOutputStream().write(each);
+            Thread.sleep(1);
+        }
+        socket.shutdownOutput();
+
+        assertThat(socket.getInputStream().readAllBytes())
+                .asString(UTF_8)
+                .startsWith("HTTP/1.1 200 OK")
+                .contains("\"value\":\"v\"");
+    }
+
+    @Test
+    void shouldRefuseACallWithoutRoomInsteadOfCuttingItOff() throws Exception {
+        final ClientBudget budget =
+                NodeServices.of(site.node.totemic()).journal().host().clients();
+        final String body = "{'map':'m'" + " ".repeat(1_000_000) + "}";
+        try (ClientBudget.Account others = budget.open(ClientBudget.Use.HTTP)) {
+            others.take(budget.mostBytes(ClientBudget.Use.HTTP));
+
+            final Socket socket = send("POST /client/count", "Content-Length: " + body.length(), body);
+            assertThat(reply(socket).status()).isEqualTo(429);
+            assertThat(reply(sendInChunks("count", body)).status()).isEqualTo(429);
+            socket.getOutputStream().write(call(ClientSite.TOKEN).getBytes(UTF_8));
+            assertThat(reply(socket).status()).isEqualTo(200);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void shouldRenewKeysButRefuseASecondHandshake(final String version) throws Exception {
+        final SSLSocket socket = (SSLSocket) TlsSocket.trusting(site.directory.resolve("ca"))
+                .getSocketFactory()
+                .createSocket(
+                        InetAddress.getLoopbackAddress(), URI.create(site.url).getPort());
+        sockets.add(socket);
+        socket.setSoTimeout(30_000);
+        socket.setEnabledProtocols(new String[] {version});
+        final Callable<Integer> status = () -> {
+            socket.startHandshake();
+            socket.getOutputStream().write(call(ClientSite.TOKEN).getBytes(UTF_8));
+            return reply(socket).status();
+        };
+
+        assertThat(status.call()).isEqualTo(200);
+
+        if (version.equals("TLSv1.3")) {
+            assertThat(status.call()).isEqualTo(200);
+        } else {
+            assertThatThrownBy(status::call).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+        }
     }
 
     @Test
