@@ -32,6 +32,7 @@ class FilesTest(unittest.TestCase):
     def test_the_ca_file_is_followed_while_it_can_be_used(self) -> None:
         self.file.write_text(certificate("one"))
         trust = totemic._Trust(self.file)
+        trust.context()
         self.file.write_text(certificate("two") + certificate("three")[1:])
         self.assertIn("one", str(trust.context().get_ca_certs()[0]["subject"]))
         self.assertRaisesRegex(ValueError, "damaged", totemic._Trust(self.file).context)

@@ -151,7 +151,7 @@ public final class Pem {
                 throw refused(line, "a " + label + " has no effect here: keep only certificates and a private key");
             }
             blocks.add(block);
-            line += block.body.split("\n", -1).length - 1;
+            line += breaksIn(block.body);
             at = end + last.length();
         }
         skip(text.substring(at), line);
@@ -175,15 +175,17 @@ public final class Pem {
 
     /** Passes over text between blocks, which OpenSSL writes too. Returns the line in which it ends. */
     private static int skip(final String between, final int firstLine) {
-        final String[] lines = between.split("\n", -1);
-        for (int i = 0; i < lines.length; i++) {
-            for (final String remains : REMAINS) {
-                if (lines[i].contains(remains)) {
-                    throw damagedBoundary(firstLine + i);
-                }
+        for (final String remains : REMAINS) {
+            final int at = between.indexOf(remains);
+            if (at >= 0) {
+                throw damagedBoundary(firstLine + breaksIn(between.substring(0, at)));
             }
         }
-        return firstLine + lines.length - 1;
+        return firstLine + breaksIn(between);
+    }
+
+    private static int breaksIn(final String text) {
+        return text.length() - text.replace("\n", "").length();
     }
 
     /**

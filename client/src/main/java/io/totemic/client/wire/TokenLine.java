@@ -8,6 +8,8 @@ import io.totemic.annotation.InternalApi;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.regex.Pattern;
 
 /**
@@ -22,8 +24,10 @@ import java.util.regex.Pattern;
 @InternalApi
 public record TokenLine(int number, String token, List<String> limits) {
 
-    private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9._~+/=-]{16,1024}");
-    private static final Pattern LIMIT = Pattern.compile("(name|read|write|states)=");
+    private static final int LENGTH_MIN = 16;
+    private static final int LENGTH_MAX = 1024;
+    private static final Pattern LETTERS = Pattern.compile("[A-Za-z0-9._~+/=-]+");
+    private static final Set<String> LIMITS = Set.of("name", "read", "write", "states");
 
     /** The lines of this text that have more than a comment. */
     public static List<TokenLine> allIn(final String text) {
@@ -32,13 +36,13 @@ public record TokenLine(int number, String token, List<String> limits) {
         for (final String line : text.replace("\uFEFF", "").lines().toList()) {
             number++;
             final List<String> words = new ArrayList<>();
-            for (final String word : line.strip().replace('\t', ' ').split(" ", -1)) {
-                if (word.startsWith("#")) {
+            final StringTokenizer rest = new StringTokenizer(line.strip());
+            while (rest.hasMoreTokens()) {
+                final String word = rest.nextToken();
+                if (word.charAt(0) == '#') {
                     break;
                 }
-                if (!word.isEmpty()) {
-                    words.add(word);
-                }
+                words.add(word);
             }
             if (!words.isEmpty()) {
                 found.add(new TokenLine(number, words.get(0), List.copyOf(words.subList(1, words.size()))));
@@ -58,7 +62,7 @@ public record TokenLine(int number, String token, List<String> limits) {
             throw new IllegalArgumentException("it has no token");
         }
         final TokenLine first = lines.get(0);
-        if (!first.limits.isEmpty() && !LIMIT.matcher(first.limits.get(0)).lookingAt()) {
+        if (!first.limits.isEmpty() && !isLimit(first.limits.get(0))) {
             throw new IllegalArgumentException("a token has no blanks, see line " + first.number);
         }
         return first.checkedToken();
@@ -66,7 +70,12 @@ public record TokenLine(int number, String token, List<String> limits) {
 
     /** Whether the first word is a limit. It may also have the form of a token, and anybody could guess that one. */
     public boolean beginsWithLimit() {
-        return LIMIT.matcher(token).lookingAt();
+        return isLimit(token);
+    }
+
+    private static boolean isLimit(final String word) {
+        final int end = word.indexOf('=');
+        return end > 0 && LIMITS.contains(word.substring(0, end));
     }
 
     /** Why the first word is no token; empty if it is one. */
@@ -77,7 +86,9 @@ public record TokenLine(int number, String token, List<String> limits) {
         if (token.indexOf('\0') >= 0) {
             return Optional.of("the file mixes UTF-16 with another encoding, and must be saved as UTF-8");
         }
-        return TOKEN.matcher(token).matches()
+        return token.length() >= LENGTH_MIN
+                        && token.length() <= LENGTH_MAX
+                        && LETTERS.matcher(token).matches()
                 ? Optional.empty()
                 : Optional.of("a token must be 16 to 1024 letters, digits and . _ ~ + / = -");
     }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -21,13 +22,14 @@ import java.util.regex.Pattern;
  * The tokens for clients, each with its rights. A line of their file is {@code TOKEN}, or for example
  * {@code TOKEN name=billing write=billing/ read=shared/ states=20}. A word that begins with {@code #} begins a comment.
  *
- * @param mistakes why lines admit nobody. They never quote a line, because any word of it may be a token
+ * @param mistakes why lines admit nobody; at most 20. They never quote a line, because any word may be a token
  */
 record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
     static final ClientTokens NONE = new ClientTokens(Map.of(), List.of());
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
+    private static final int MISTAKES_MAX = 20;
     private static final String ALL_NAMES = "*";
 
     /** Throws {@link UnusableFileException} if the file cannot be read. */
@@ -44,15 +46,20 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
             if (!line.beginsWithLimit()) {
                 lastToken = line.token();
             }
+            final Optional<String> ofForm = line.mistake();
+            if (ofForm.isPresent()) {
+                inDoubt.add(lastToken);
+                note(mistakes, line, ofForm.get());
+                continue;
+            }
             try {
-                line.mistake().ifPresent(mistake -> require(false, mistake));
                 final Rights rights = line.limits().isEmpty() ? Rights.ALL : rightsOf(line.limits());
                 require(
                         found.computeIfAbsent(line.token(), token -> rights).equals(rights),
                         "an earlier line gives this token other rights");
             } catch (final IllegalArgumentException mistake) {
                 inDoubt.add(lastToken);
-                mistakes.add(line + ": " + mistake.getMessage());
+                note(mistakes, line, mistake.getMessage());
             }
         }
         if (found.isEmpty() && mistakes.isEmpty()) {
@@ -60,6 +67,13 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
         }
         found.keySet().removeAll(inDoubt);
         return new ClientTokens(found, mistakes);
+    }
+
+    /** The wrong file would otherwise fill the log. */
+    private static void note(final List<String> mistakes, final TokenLine line, final String rule) {
+        if (mistakes.size() < MISTAKES_MAX) {
+            mistakes.add(line + ": " + rule);
+        }
     }
 
     private static Rights rightsOf(final List<String> words) {

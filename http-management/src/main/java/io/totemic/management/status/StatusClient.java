@@ -65,6 +65,7 @@ public final class StatusClient {
     /** The nodes to ask if {@link #node} does not answer. */
     private final List<String> others = new ArrayList<>();
 
+    private boolean hasAskedOthers;
     private boolean isJson;
 
     private final PrintStream out;
@@ -167,9 +168,12 @@ public final class StatusClient {
         } catch (final IOException unreachable) {
             if (!others.isEmpty()) {
                 node = others.remove(0);
+                hasAskedOthers = true;
                 return print();
             }
-            return printAbsence(unreachable.getMessage(), isColoured);
+            return printAbsence(
+                    unreachable.getMessage() + (hasAskedOthers ? "; nor does another keeper of the folder" : ""),
+                    isColoured);
         }
     }
 

@@ -88,6 +88,21 @@ final class ClientModeTest {
         return node;
     }
 
+    @Test
+    void shouldNeedOnlyTheFolderForClients() throws Exception {
+        final int port = freePort();
+        try (ConfigurableApplicationContext node = startNode(port)) {
+            Files.copy(directory.resolve("certificate"), directory.resolve("ca.crt"));
+            Files.writeString(directory.resolve("token"), TOKEN);
+            Files.writeString(directory.resolve("servers"), "https://127.0.0.1:" + port + "\r\n");
+
+            try (ConfigurableApplicationContext client = start("client-folder=" + directory)) {
+                assertThat(claim(client)).isPresent();
+                assertThat(claim(node)).isEmpty();
+            }
+        }
+    }
+
     private String clientOf(final int port) {
         return "servers[0]=https://127.0.0.1:%d ca-file=%s/certificate token=%s".formatted(port, directory, TOKEN);
     }

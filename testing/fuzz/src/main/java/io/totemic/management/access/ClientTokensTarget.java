@@ -11,6 +11,8 @@ import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The file with the tokens for clients. A token has all rights only if a line has nothing else. */
 public final class ClientTokensTarget implements FuzzTarget {
@@ -18,12 +20,13 @@ public final class ClientTokensTarget implements FuzzTarget {
     public boolean decode(final byte[] input) {
         final String text = SavedText.decode(input);
         final ClientTokens tokens = ClientTokens.parse(text);
+        // Once for all tokens, or this check itself would break the bound.
+        final Set<String> lines = text.lines()
+                .map(line -> (line.indexOf('#') < 0 ? line : line.substring(0, line.indexOf('#'))).strip())
+                .collect(Collectors.toSet());
         tokens.rightsByToken()
                 .forEach((token, rights) -> Expect.that(
-                        !rights.name().isEmpty()
-                                || text.lines()
-                                        .anyMatch(line ->
-                                                line.split("#", -1)[0].strip().equals(token)),
+                        !rights.name().isEmpty() || lines.contains(token),
                         "a token without a name stands alone on a line"));
         if (tokens.mistakes().isEmpty()) {
             Expect.that(
