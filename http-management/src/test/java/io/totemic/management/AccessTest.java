@@ -13,6 +13,7 @@ import io.totemic.management.access.Credentials;
 import io.totemic.management.access.HttpsSettings;
 import io.totemic.management.status.StatusClient;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -106,7 +107,7 @@ final class AccessTest {
     }
 
     private String subjectFor(final SSLContext tls) throws IOException {
-        try (Socket tcp = new Socket("127.0.0.1", server.httpsPort)) {
+        try (Socket tcp = new Socket(InetAddress.getLoopbackAddress(), server.httpsPort)) {
             final SSLSession session = TlsSocket.over(tcp, tls.getSocketFactory(), "127.0.0.1", server.httpsPort)
                     .getSession();
             final String subject = session.getPeerPrincipal().getName();
