@@ -16,7 +16,8 @@ import java.util.concurrent.CompletionStage;
  * <ul>
  *   <li>All subscribers see the same order, each event at most once, and only events that the cluster has confirmed.
  *   <li>A subscriber gets every event after its start, or is told of the gap.
- *   <li>An event stays until a bound of the {@link TopicSettings} removes it, oldest first.
+ *   <li>An event stays until a bound of the {@link TopicSettings} removes it, oldest first. A topic of the default
+ *       size retains less when the nodes are short of memory.
  * </ul>
  *
  * <p>Futures complete on threads that may block, and fail with {@link NotDoneException}. Safe from any thread.

@@ -22,6 +22,8 @@ import java.util.function.Function;
  *
  * <p>The retention belongs to the topic, and is 16 MiB at first. A node that opens the topic with any of the three
  * bounds replaces all three, for all nodes. Settings without a bound leave the retention as it is.
+ *
+ * <p>A topic of 16 MiB retains less when the nodes are short of memory. One of any other size does not.
  */
 public final class TopicSettings<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

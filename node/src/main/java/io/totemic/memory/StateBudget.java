@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.BudgetUse;
 import io.totemic.budget.Fill;
+import io.totemic.lock.Candidate;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.core.Announcement;
 import io.totemic.memory.core.Credits;
@@ -55,6 +56,9 @@ public final class StateBudget {
     /** About what a replica and its clients need while the state is empty. */
     static final long REPLICA_BYTES = 64 * 1024;
 
+    /** The same for an election, whose replica never holds more than one lock. */
+    private static final long ELECTION_BYTES = 16 * 1024;
+
     /** However small the budget is, a node may open so many states. */
     private static final int STATES_MIN = 256;
 
@@ -96,6 +100,7 @@ public final class StateBudget {
     private volatile boolean isKeeper;
     private long unreviewedBytes;
     private boolean isReviewDue;
+    private long emptyBytes;
     private long lockBytes;
     private long requestBytes;
     private long refusals;
@@ -104,6 +109,10 @@ public final class StateBudget {
     public StateBudget(final UnaryOperator<String> titles, final StoredSizes storedSizes) {
         this.storedSizes = storedSizes;
         this.titles = titles;
+    }
+
+    private static long emptyBytesOf(final String group) {
+        return group.startsWith(Candidate.ELECTIONS.prefix()) ? ELECTION_BYTES : REPLICA_BYTES;
     }
 
     String titleOf(final String group) {
@@ -186,8 +195,8 @@ public final class StateBudget {
                 .filter(group -> ledger.bytesOfState(group) > Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100))
                 .map(group -> Shown.text(titles.apply(group)) + " (" + Fill.of(ledger.bytesOfState(group)) + ")")
                 .collect(Collectors.toCollection(ArrayList::new));
-        if (accounts.size() * REPLICA_BYTES > ledger.limitBytes() / 4) {
-            largest.add(accounts.size() + " open states and elections (" + Fill.of(REPLICA_BYTES) + " each)");
+        if (emptyBytes > ledger.limitBytes() / 4) {
+            largest.add(accounts.size() + " open states, without their content (" + Fill.of(emptyBytes) + ")");
         }
         return new BudgetUse(
                 ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.bytes(), refusals, largest);
@@ -369,8 +378,9 @@ public final class StateBudget {
                     Math.max(WINDOW_MIN_BYTES, HeapShares.windows(ledger.ownBudget()) / (accounts.size() + 1));
             account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
             accounts.add(account);
+            emptyBytes += emptyBytesOf(group);
         }
-        change(changed -> changed.onReplica(group, REPLICA_BYTES, 0));
+        change(changed -> changed.onReplica(group, emptyBytesOf(group), 0));
         readStoredSizes();
         onNews.run();
         return account;
@@ -433,12 +443,15 @@ public final class StateBudget {
     void onClosed(final Account account, final boolean wasServing, final long storedBytes) {
         change(changed -> {
             accounts.remove(account);
+            emptyBytes -= emptyBytesOf(account.group());
             isReviewDue |= account.footprint().heapBytes() > limitBytes / REVIEW_STEPS;
             tails.remove(account);
             refusalsByGroup.remove(account.group());
             lockBytes -= lockBytesOf(account.footprint());
             changed.onReplica(
-                    account.group(), -REPLICA_BYTES - account.footprint().heapBytes(), wasServing ? -1 : 0);
+                    account.group(),
+                    -emptyBytesOf(account.group()) - account.footprint().heapBytes(),
+                    wasServing ? -1 : 0);
             changed.onStored(account.group(), storedBytes);
         });
         onNews.run();
@@ -519,7 +532,7 @@ public final class StateBudget {
                 .filter(Account::isServing)
                 .map(Account::footprint)
                 .toList();
-        final long firmBytes = accounts.size() * REPLICA_BYTES
+        final long firmBytes = emptyBytes
                 + serving.stream()
                         .filter(size -> !Account.givesWay(size))
                         .mapToLong(Footprint::heapBytes)

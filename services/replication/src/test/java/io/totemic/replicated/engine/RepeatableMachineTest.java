@@ -16,8 +16,10 @@ import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.RepeatableMachine.Numbered;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
 import io.totemic.replicated.engine.RepeatableMachine.Result;
+import io.totemic.replicated.engine.core.Timed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 final class RepeatableMachineTest {
@@ -126,5 +128,64 @@ final class RepeatableMachineTest {
                 machine.apply(state, command, SENDER, new Place(8, ++index));
         state = applied.state();
         return applied.result();
+    }
+
+    /** Its state is the number of ticks. */
+    private static final class Clock implements TimedMachine<Long, Long, Boolean> {
+        @Override
+        public Long initialState() {
+            return 0L;
+        }
+
+        @Override
+        public Applied<Long, Boolean> apply(
+                final Long now, final Long tick, final GroupMember sender, final Place place) {
+            return new Applied<>(tick == now + 1 ? tick : now, tick == now + 1);
+        }
+
+        @Override
+        public Timed timeOf(final Long now) {
+            return new Timed() {
+                @Override
+                public long tick() {
+                    return now;
+                }
+
+                @Override
+                public boolean isTimed() {
+                    return true;
+                }
+            };
+        }
+
+        @Override
+        public Long tick(final long number) {
+            return number;
+        }
+
+        @Override
+        public boolean hasCounted(final Boolean result) {
+            return result;
+        }
+    }
+
+    @Test
+    void shouldCountALeapOnlyDirectlyAfterWhatItsSenderHasSeen() {
+        final var clock = new RepeatableMachine<>(new Clock(), true);
+        final Upkeep leap = new Upkeep.Leap(new Place(4, 7), 60);
+        final BiFunction<Long, Place, Long> after = (tick, place) -> clock.apply(
+                        clock.initialState(),
+                        new Numbered<>(new Place(4, 1), 1, 1, false, null, leap, tick),
+                        SENDER,
+                        place)
+                .state()
+                .state();
+
+        assertThat(after.apply(1L, new Place(4, 8))).isEqualTo(60);
+        assertThat(after.apply(1L, new Place(4, 9)))
+                .as("after an unseen command")
+                .isEqualTo(1);
+        assertThat(after.apply(1L, new Place(5, 8))).as("in another life").isEqualTo(1);
+        assertThat(after.apply(2L, new Place(4, 8))).as("from another tick").isZero();
     }
 }
