@@ -52,7 +52,7 @@ public interface MapStore<K, V> {
     Subscription watchChanges(K prefix, Place since, Consumer<Changes<K, V>> listener);
 
     default CompletionStage<Void> setLimits(final StateLimits limits) {
-        return StateLimits.unsupported();
+        return Refusals.ofLimits();
     }
 
     CompletionStage<?> destroy();

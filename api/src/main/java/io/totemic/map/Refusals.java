@@ -13,6 +13,8 @@ import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
+import io.totemic.replicated.StateLimits;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -72,5 +74,11 @@ public final class Refusals {
             refused.fail(ofCodec instanceof NotDoneException ? ofCodec : failure(of(ofCodec)));
             return refused;
         }
+    }
+
+    /** The answer of a store that cannot set limits. */
+    public static CompletionStage<Void> ofLimits() {
+        return CompletableFuture.failedStage(
+                new NotDoneException(Reason.REFUSED, "limits cannot be set here: use " + StateLimits.COMMAND));
     }
 }

@@ -5,6 +5,7 @@
 package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.queue.data.ConsumerTerms;
@@ -58,7 +59,7 @@ public interface QueueStore {
     Subscription consume(int slots, ConsumerTerms terms, Consumer<Delivery> receiver);
 
     default CompletionStage<Void> setLimits(final StateLimits limits) {
-        return StateLimits.unsupported();
+        return Refusals.ofLimits();
     }
 
     CompletionStage<?> destroy();

@@ -5,10 +5,6 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.map.NotDoneException;
-import io.totemic.map.Reason;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The limits that are stored with a map, queue or topic. Each is 0 if it is not set.
@@ -45,11 +41,5 @@ public record StateLimits(long bytes, int events, int ageSeconds) {
             throw new IllegalArgumentException("only a topic limits the number or the age of what it holds");
         }
         return bytes;
-    }
-
-    /** The answer of a store that cannot set limits. */
-    public static CompletionStage<Void> unsupported() {
-        return CompletableFuture.failedStage(
-                new NotDoneException(Reason.REFUSED, "limits cannot be set here: use " + COMMAND));
     }
 }

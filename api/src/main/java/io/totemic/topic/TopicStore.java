@@ -7,12 +7,14 @@ package io.totemic.topic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
 import io.totemic.replicated.StateLimits;
 import io.totemic.topic.data.Page;
+import io.totemic.topic.data.Retention;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +34,7 @@ public interface TopicStore {
     CompletionStage<Void> destroy();
 
     default CompletionStage<Void> setLimits(final StateLimits limits) {
-        return StateLimits.unsupported();
+        return Refusals.ofLimits();
     }
 
     /**
@@ -63,5 +65,20 @@ public interface TopicStore {
                             + ": publish a reference to it");
         }
         return value;
+    }
+
+    /** Throws {@link IllegalArgumentException} if a topic cannot have these limits. */
+    static Retention retentionOf(final StateLimits limits) {
+        return new Retention(
+                limits.events() == 0 ? Retention.DEFAULT.events() : limits.events(),
+                limits.bytes() == 0 ? Retention.DEFAULT.bytes() : limits.bytes(),
+                limits.ageSeconds());
+    }
+
+    static StateLimits limitsOf(final Retention retention) {
+        return new StateLimits(
+                retention.givesWay() ? 0 : retention.bytes(),
+                retention.events() == Retention.DEFAULT.events() ? 0 : retention.events(),
+                retention.ageTicks());
     }
 }

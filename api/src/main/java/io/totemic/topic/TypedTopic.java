@@ -102,7 +102,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public CompletionStage<Void> setRetention(final TopicSettings<?> bounds) {
-        return store.setLimits(bounds.bounds().toLimits());
+        return store.setLimits(TopicStore.limitsOf(bounds.bounds()));
     }
 
     @Override

@@ -5,97 +5,16 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.log.NodeLoggers;
-import io.totemic.memory.core.Announcement;
-import io.totemic.storage.RecordFile;
-import io.totemic.storage.RecordFiles;
-import java.io.IOException;
-import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
 
-/**
- * The file in which a node notes how much memory its large durable states need, so that they count after a restart
- * even before they are opened. It is only a hint: without it, a state counts once it is open. Safe from any thread.
- */
+/** Keeps the sizes of the large durable states of a node, by their groups, over a restart. No method waits. */
 @InternalApi
-public final class StoredSizes {
-
-    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
-    private static final String NAME = "sizes";
-
-    private final RecordFiles files;
-
-    /** What the file has, or is about to have. */
-    private SortedMap<String, Long> noted = new TreeMap<>();
-
-    private boolean isWriting;
-    private boolean isWriteDue;
-
-    public StoredSizes(final RecordFiles files) {
-        this.files = files;
-    }
+public interface StoredSizes {
 
     /** The noted sizes of the states that still have a file. Never fails. */
-    CompletionStage<SortedMap<String, Long>> read() {
-        return files.withOther(NAME, this::readFrom)
-                .thenCombine(files.names(), (sizes, names) -> {
-                    sizes.keySet().removeIf(group -> !names.contains(RecordFiles.nameOf(group)));
-                    return sizes;
-                })
-                .exceptionally(failure -> {
-                    REPLICA.warn(
-                            "Durable states count in the budget only once they are open: {}", failure.getMessage());
-                    return new TreeMap<>();
-                });
-    }
+    CompletionStage<SortedMap<String, Long>> read();
 
-    private SortedMap<String, Long> readFrom(final RecordFile file) {
-        final SortedMap<String, Long> sizes = new TreeMap<>();
-        file.read(record -> Announcement.decode(record).ifPresent(found -> sizes.putAll(found.states())));
-        synchronized (this) {
-            noted = new TreeMap<>(sizes);
-        }
-        return sizes;
-    }
-
-    /** Has these sizes written, unless the file differs from them by less than {@code toleranceBytes}. */
-    synchronized void note(final SortedMap<String, Long> sizes, final long toleranceBytes) {
-        final long difference = Stream.concat(sizes.keySet().stream(), noted.keySet().stream())
-                .distinct()
-                .mapToLong(group -> Math.abs(sizes.getOrDefault(group, 0L) - noted.getOrDefault(group, 0L)))
-                .sum();
-        if (difference > toleranceBytes || (sizes.isEmpty() && !noted.isEmpty())) {
-            noted = sizes;
-            isWriteDue = true;
-            writeIfDue();
-        }
-    }
-
-    private synchronized void writeIfDue() {
-        if (isWriteDue && !isWriting) {
-            isWriteDue = false;
-            isWriting = true;
-            final SortedMap<String, Long> sizes = noted;
-            // The replicas report a disk that fails.
-            files.withOther(NAME, file -> write(sizes, file)).whenComplete((done, failure) -> onWritten());
-        }
-    }
-
-    private static Void write(final SortedMap<String, Long> sizes, final RecordFile file) throws IOException {
-        if (sizes.isEmpty()) {
-            file.delete();
-        } else {
-            file.replace(List.of(new Announcement(new TreeMap<>(), sizes, 0).encode()));
-        }
-        return null;
-    }
-
-    private synchronized void onWritten() {
-        isWriting = false;
-        writeIfDue();
-    }
+    /** Has these sizes stored, unless the noted ones differ from them by less than {@code toleranceBytes}. */
+    void note(SortedMap<String, Long> sizes, long toleranceBytes);
 }

@@ -123,7 +123,7 @@ public final class RecordFiles {
     }
 
     /** Runs a task with a file that holds no state, and closes it. The caller runs one task at a time. */
-    public <T> CompletionStage<T> withOther(final String name, final Task<T> task) {
+    <T> CompletionStage<T> withOther(final String name, final Task<T> task) {
         return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
                 () -> {
                     final RecordFile file = new RecordFile(ready, name);

@@ -4,8 +4,6 @@
  */
 package io.totemic.topic.data;
 
-import io.totemic.replicated.StateLimits;
-
 /**
  * The bounds beyond which the oldest events are removed.
  *
@@ -28,18 +26,6 @@ public record Retention(int events, long bytes, int ageTicks) {
         if (ageTicks < 0) {
             throw new IllegalArgumentException("maxAge is " + ageTicks + " s, must not be negative");
         }
-    }
-
-    /** Throws if a topic cannot have these limits. */
-    public static Retention of(final StateLimits limits) {
-        return new Retention(
-                limits.events() == 0 ? DEFAULT.events : limits.events(),
-                limits.bytes() == 0 ? DEFAULT.bytes : limits.bytes(),
-                limits.ageSeconds());
-    }
-
-    public StateLimits toLimits() {
-        return new StateLimits(givesWay() ? 0 : bytes, events == DEFAULT.events ? 0 : events, ageTicks);
     }
 
     /** Whether the topic retains less when memory is short. It does unless somebody has chosen its size. */

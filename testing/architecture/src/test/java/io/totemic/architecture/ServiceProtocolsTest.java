@@ -69,6 +69,7 @@ final class ServiceProtocolsTest {
                         "ForClient",
                         "Attach",
                         "CallDraft",
+                        "CallLimit",
                         "Abandoned",
                         "CallDestroy",
                         "Close");

@@ -7,8 +7,8 @@ package io.totemic.topic.core;
 import io.totemic.map.data.Bytes;
 import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.engine.Demanding;
-import io.totemic.replicated.engine.Upkeep;
+import io.totemic.replicated.engine.core.Demanding;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.topic.data.Retention;
 import java.util.function.Predicate;
 

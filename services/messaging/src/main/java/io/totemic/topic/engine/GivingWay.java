@@ -12,7 +12,7 @@ import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
-import io.totemic.replicated.engine.Upkeep;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.topic.core.EventLog;
 import io.totemic.topic.core.TopicCommand;
 import io.totemic.topic.core.TopicResult;

@@ -221,16 +221,14 @@ public final class ProxyTopic implements TopicStore, OpenState {
 
     @Override
     public CompletionStage<Void> setLimits(final StateLimits limits) {
-        return replica.execute(Draft.of(new TopicCommand.Configure(Retention.of(limits))))
+        return replica.execute(Draft.of(new TopicCommand.Configure(TopicStore.retentionOf(limits))))
                 .thenAccept(done -> {});
     }
 
     @Override
     public StateLimits limits() {
-        return replica.latest()
-                .map(now -> now.view().state().retention())
-                .orElse(Retention.DEFAULT)
-                .toLimits();
+        return TopicStore.limitsOf(
+                replica.latest().map(now -> now.view().state().retention()).orElse(Retention.DEFAULT));
     }
 
     @Override

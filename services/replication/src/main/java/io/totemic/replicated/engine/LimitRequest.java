@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.engine.core.Upkeep;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -12,6 +12,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.core.LogEntry;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
 import java.io.ByteArrayOutputStream;

@@ -32,6 +32,7 @@ import io.totemic.replicated.engine.RepeatableMachine.Result;
 import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
 import io.totemic.replicated.engine.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;

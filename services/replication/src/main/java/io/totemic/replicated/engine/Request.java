@@ -6,6 +6,8 @@ package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.engine.core.Demanding;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -14,6 +14,7 @@ import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.core.GuardInterval;
 import io.totemic.replicated.engine.core.Pace;
 import io.totemic.replicated.engine.core.Timed;
+import io.totemic.replicated.engine.core.Upkeep;
 import java.time.Duration;
 import java.util.Optional;
 

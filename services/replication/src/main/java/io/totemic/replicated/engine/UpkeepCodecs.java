@@ -10,6 +10,7 @@ import io.totemic.protocol.ByteSource;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
+import io.totemic.replicated.engine.core.Upkeep;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 

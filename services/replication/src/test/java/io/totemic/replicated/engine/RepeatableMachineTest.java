@@ -17,6 +17,7 @@ import io.totemic.replicated.engine.RepeatableMachine.Numbered;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
 import io.totemic.replicated.engine.RepeatableMachine.Result;
 import io.totemic.replicated.engine.core.Timed;
+import io.totemic.replicated.engine.core.Upkeep;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BiFunction;

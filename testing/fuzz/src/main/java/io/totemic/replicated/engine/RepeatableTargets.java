@@ -14,6 +14,7 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.engine.RepeatableMachine.Numbered;
 import io.totemic.replicated.engine.RepeatableMachine.Remembered;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.List;

@@ -34,7 +34,14 @@ public final class TopicTargets {
     public static FuzzTarget commands() {
         return new CodecTarget<>(
                 TopicCodecs.COMMANDS,
-                List.of(PUBLISH, CONFIGURE, new TopicCommand.Tick(1), new TopicCommand.FindEnd(), CONFIRMING),
+                List.of(
+                        PUBLISH,
+                        CONFIGURE,
+                        new TopicCommand.Tick(1),
+                        new TopicCommand.FindEnd(),
+                        CONFIRMING,
+                        new TopicCommand.Trim(256),
+                        new TopicCommand.Publish(KEY, KEY, 4_096, new Place(8, 9), 256)),
                 command -> use(inNewLife(after(STATE, command))));
     }
 

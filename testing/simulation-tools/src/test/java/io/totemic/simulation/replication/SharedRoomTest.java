@@ -240,7 +240,7 @@ final class SharedRoomTest {
         cluster = given.start().awaitOneRing();
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.of(Keeper.start(cluster.totemic(1))::keep));
         IntStream.range(0, 210).forEach(i -> LeaderElection.open(cluster.totemic(1), "tenant " + i));
-        assertThat(cluster.runFor(A_WHILE).totemic(1).replicas().budget().usedBytes())
+        assertThat(cluster.runFor(SOON).totemic(1).replicas().budget().usedBytes())
                 .isBetween(210L * 16_384, 210L * 20_000);
         final IntFunction<Answer> create =
                 i -> cluster.await(gateway.call(List.of(new Call.Count("map " + i, true, null)), Rights.ALL), A_WHILE)

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.replicated.engine;
+package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.Capability;
 import java.util.function.Predicate;

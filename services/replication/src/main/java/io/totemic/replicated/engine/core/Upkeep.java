@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.replicated.engine;
+package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
@@ -24,9 +24,9 @@ public sealed interface Upkeep {
      * sender has seen, because a command in between may have begun a lifetime. Otherwise it is one tick.
      */
     record Leap(Place after, int ticks) implements Upkeep {
-        static final int TICKS_MAX = 255;
+        public static final int TICKS_MAX = 255;
 
-        boolean isValidAt(final Place place) {
+        public boolean isValidAt(final Place place) {
             return place.life() == after.life() && place.index() == after.index() + 1;
         }
     }
