@@ -97,6 +97,7 @@ final class PropertySourcesTest {
                         jobs,
                         Map.of(),
                         jobs,
+                        "1",
                         "1"));
     }
 
