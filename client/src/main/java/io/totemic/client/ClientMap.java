@@ -25,6 +25,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -195,6 +196,11 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     Subscription follow(final Bytes key, final boolean isPrefix, final ClientWatches.Follower follower) {
         return calls.watch(
                 (session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), follower);
+    }
+
+    @Override
+    public CompletionStage<Void> setLimits(final StateLimits limits) {
+        return calls.setLimits(lane, limits);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.NewJob;
+import io.totemic.replicated.StateLimits;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -140,6 +141,11 @@ final class ClientQueue implements QueueStore {
             }
         });
         return () -> calls.loop.run(consumer::close);
+    }
+
+    @Override
+    public CompletionStage<Void> setLimits(final StateLimits limits) {
+        return calls.setLimits(lane, limits);
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.StateLimits;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.Page;
@@ -129,6 +130,11 @@ final class ClientTopic implements TopicStore {
 
     private static Place placeOf(final Answer answer) {
         return ((Answer.AtPlace) answer).place();
+    }
+
+    @Override
+    public CompletionStage<Void> setLimits(final StateLimits limits) {
+        return calls.setLimits(ordered, limits);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -141,6 +142,16 @@ final class StateCalls {
                 },
                 loop.transport.callbacks());
         return reply;
+    }
+
+    CompletionStage<Void> setLimits(final Lane lane, final StateLimits limits) {
+        return callBack(
+                lane,
+                Lane.Kind.WRITE,
+                0,
+                (session, ms) ->
+                        new Call.SetLimits(state, mayCreate, ms, limits.bytes(), limits.events(), limits.ageSeconds()),
+                done -> null);
     }
 
     CompletionStage<Void> destroy(final Lane lane, final Lane.Draft draft) {

@@ -32,6 +32,7 @@ import io.totemic.queue.QueueStore;
 import io.totemic.queue.TypedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.TypedTopic;
@@ -437,6 +438,23 @@ public final class TotemicClient implements Coordinator {
                 .thenApplyAsync(
                         result -> result.answer() instanceof Answer.Checked checked
                                 && checked.absent().isEmpty(),
+                        loop.transport.callbacks());
+    }
+
+    /** The limits that are stored with a map, a queue or a topic. This never creates it. */
+    @InternalApi
+    public CompletionStage<StateLimits> limitsOf(final StateName state) {
+        final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), false);
+        return questions
+                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.GetLimits(state, ms))
+                .thenApplyAsync(
+                        result -> {
+                            if (result.answer() instanceof Answer.NotDone notDone) {
+                                throw new NotDoneException(notDone.reason(), notDone.explanation());
+                            }
+                            final Answer.StoredLimits stored = (Answer.StoredLimits) result.answer();
+                            return new StateLimits(stored.bytes(), stored.events(), stored.ageSeconds());
+                        },
                         loop.transport.callbacks());
     }
 

@@ -35,6 +35,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.SessionEnded.class, name = "session-ended"),
     @JsonSubTypes.Type(value = Answer.Checked.class, name = "checked"),
     @JsonSubTypes.Type(value = Answer.Leading.class, name = "leader"),
+    @JsonSubTypes.Type(value = Answer.StoredLimits.class, name = "limits"),
     @JsonSubTypes.Type(value = Answer.Status.class, name = "status"),
     @JsonSubTypes.Type(value = Answer.Lock.class, name = "lock"),
     @JsonSubTypes.Type(value = Answer.Entries.class, name = "entries"),
@@ -93,6 +94,9 @@ public interface Answer {
             return node == present || !Boolean.TRUE.equals(full);
         }
     }
+
+    /** Each is 0 if the state has its default. */
+    record StoredLimits(long bytes, int events, int ageSeconds) implements Answer {}
 
     /** All fields are null if nobody leads. */
     record Leading(String name, Place token, String value) implements Answer {

@@ -23,8 +23,10 @@ import io.totemic.queue.data.NewJob;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
+import io.totemic.topic.data.Retention;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -47,6 +49,8 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(value = Call.Downgrade.class, name = "downgrade"),
     @JsonSubTypes.Type(value = Call.PublishValue.class, name = "publish-value"),
     @JsonSubTypes.Type(value = Call.GetLeader.class, name = "get-leader"),
+    @JsonSubTypes.Type(value = Call.SetLimits.class, name = "set-limits"),
+    @JsonSubTypes.Type(value = Call.GetLimits.class, name = "get-limits"),
     @JsonSubTypes.Type(value = Call.Get.class, name = "get"),
     @JsonSubTypes.Type(value = Call.Count.class, name = "count"),
     @JsonSubTypes.Type(value = Call.Scan.class, name = "scan"),
@@ -86,6 +90,9 @@ public sealed interface Call {
 
     /** The first version whose heartbeats tell which consumers have news. */
     int RESTING_VERSION = 7;
+
+    /** The first version that can set and show the limits of a state. */
+    int LIMITS_VERSION = 7;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -401,6 +408,48 @@ public sealed interface Call {
         @Override
         public int sinceVersion() {
             return consumers == null ? 1 : RESTING_VERSION;
+        }
+    }
+
+    /** A call about the limits that are stored with a map, a queue or a topic. */
+    sealed interface ToLimits extends ToState {
+        @Override
+        default int sinceVersion() {
+            return LIMITS_VERSION;
+        }
+
+        private static void check(final StateName state) {
+            Limits.require(state != null && !state.isTable(), "state must be map/NAME, queue/NAME or topic/NAME");
+        }
+    }
+
+    /** Replaces all limits of a state. One that is 0 or left out has its default. */
+    record SetLimits(StateName state, boolean create, Long timeoutMs, long bytes, int events, int ageSeconds)
+            implements ToLimits {
+        public SetLimits {
+            ToLimits.check(state);
+            final StateLimits limits = new StateLimits(bytes, events, ageSeconds);
+            final var unused = state.kind().equals(TopicStore.KIND) ? Retention.of(limits).bytes() : limits.onlyBytes();
+        }
+
+        public StateLimits toLimits() {
+            return new StateLimits(bytes, events, ageSeconds);
+        }
+
+        @Override
+        public boolean mayChange() {
+            return true;
+        }
+    }
+
+    record GetLimits(StateName state, Long timeoutMs) implements ToLimits {
+        public GetLimits {
+            ToLimits.check(state);
+        }
+
+        @Override
+        public boolean mayChange() {
+            return false;
         }
     }
 

@@ -11,6 +11,7 @@ import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.replicated.StateKind;
+import io.totemic.replicated.StateLimits;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.GuestCall;
 import io.totemic.spi.OpenState;
@@ -18,6 +19,7 @@ import io.totemic.spi.ReplicaRegistry;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Passes the calls of clients to the states that they name: for a lasting session, as its guest. Part of the actor. */
 record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, ReplicaRegistry replicas) {
@@ -54,6 +56,15 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, Re
         if (call instanceof Call.Attach attach) {
             return attach(visits, attach, state);
         }
+        if (call instanceof Call.SetLimits set) {
+            return setLimits(set, state);
+        }
+        if (call instanceof Call.GetLimits) {
+            final StateLimits limits = state.limits();
+            return ClientRequests.Running.of(state.obstacle()
+                    .<Answer>map(why -> Refusal.STATE_NOT_SERVING.because(call.state() + " does not serve: " + why))
+                    .orElseGet(() -> new Answer.StoredLimits(limits.bytes(), limits.events(), limits.ageSeconds())));
+        }
         final ClientRequests type = types.get(call.state().kind());
         final ClientRequests.Session sender =
                 session.map(known -> known.ofTypes).orElse(ClientRequests.Session.NONE);
@@ -66,6 +77,11 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, Re
                 .map(visit -> type.make(
                         call, state, sender, new GuestCall(visit, number, link.after(), link.answeredBelow(), scope)))
                 .orElseGet(() -> ClientRequests.Running.of(notAttached(call.state())));
+    }
+
+    private static ClientRequests.Running setLimits(final Call.SetLimits call, final OpenState state) {
+        final CompletionStage<Void> stored = state.setLimits(call.toLimits());
+        return new ClientRequests.Running(stored.thenApply(done -> new Answer.Done()), stored.toCompletableFuture());
     }
 
     /** The attachment goes on after the time of the call, whose answer then says what the state is waiting for. */

@@ -91,7 +91,9 @@ final class ClientCallsTarget implements FuzzTarget {
                   "locks":[{"id":1,"key":"k","held":true}],"consumers":[{"queue":"q","consumer":1,"slots":1,"after":1,
                   "jobs":[{"number":1,"id":"a","token":"00000000000000010000000000000002"}]}]},
                  {"call":"publish-value","session":"s","id":1,"value":"v"},
-                 {"call":"get-leader","election":"e"}]
+                 {"call":"get-leader","election":"e"},
+                 {"call":"set-limits","state":"topic/t","bytes":4194304,"events":9,"ageSeconds":60},
+                 {"call":"get-limits","state":"map/m"}]
                 """.getBytes(
                         StandardCharsets.UTF_8));
     }
