@@ -187,6 +187,22 @@ class ClientTest(unittest.TestCase):
             self.until(lambda: ("flaky", 2) in attempts)
         self.assertEqual(attempts, [("bad", 1), ("flaky", 1), ("flaky", 2)])
 
+    def test_an_idle_consumer_is_woken_by_its_heartbeats(self) -> None:
+        done: list[str] = []
+        jobs = self.client.queue(self.name)
+        with jobs.consume(lambda job: done.append(job.value)):
+            time.sleep(1)
+            jobs.put("late")
+            self.until(lambda: done == ["late"])
+
+    def test_a_limit_refuses_what_is_too_large(self) -> None:
+        entries = self.client.map(self.name)
+        entries.set_limit(64 * 1024)
+        with self.assertRaises(totemic.NotDoneError):
+            entries.put("a", "x" * 100_000)
+        entries.set_limit(0)
+        entries.put("a", "x" * 100_000)
+
     def test_a_handler_that_has_not_run_does_not_end_its_job(self) -> None:
         attempts: list[int] = []
 

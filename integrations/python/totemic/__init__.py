@@ -42,9 +42,13 @@ _Json = dict[str, Any]
 _Path = Union[str, "os.PathLike[str]"]
 
 _LOG = logging.getLogger("totemic")
-_VERSION = 6
+_VERSION = 7
 _PAUSE = 0.1
 _HEARTBEAT_WAIT = 0.5
+# A consumer waits so long for more jobs, before it leaves the waiting to the heartbeats.
+_RESTS_AFTER_MS = 250
+_CONSUMERS_MAX = 32
+_BACKOFF_MAX = 6
 _OVERDUE = 1.0
 _CALL_MAX = 5.0
 _FILE_BYTES_MAX = 1 << 22
@@ -505,6 +509,8 @@ class _Attachment:
         self._timeout = timeout
         self._obstacles: dict[str, str] = {}
         self._looked = _now()
+        self._node = 0
+        self._backoff = 1
         self._releasing = threading.Lock()
         self._process = os.getpid()
 
@@ -523,7 +529,7 @@ class _Attachment:
         while not self.is_closed:
             session = self._open()
             if session is None:
-                time.sleep(random.uniform(_PAUSE, 10 * _PAUSE))
+                time.sleep(random.uniform(_PAUSE, 10 * _PAUSE) * self._backoff)
                 continue
             why = "the client has failed"
             try:
@@ -553,6 +559,9 @@ class _Attachment:
                 return session
             self._obstacles[self._servers[0].url] = _why(answer)
             denials += answer.get("reason") == "REFUSED"
+            # A node that is full or slow needs its time for the clients that it has admitted.
+            if answer.get("reason") == "FULL" or _now() - sent > _OVERDUE:
+                self._backoff = min(_BACKOFF_MAX, self._backoff + 1)
         with self.changed:
             self.is_denied = denials == len(self._servers)
             self.changed.notify_all()
@@ -563,6 +572,8 @@ class _Attachment:
             session.id = opened["session"]
             self.session = session
             self.place = _Place(session, session.id, self._servers[0], opened["node"])
+            self._node = opened["node"]
+            self._backoff = 1
             self._obstacles.clear()
             self.changed.notify_all()
         _LOG.info("Attached to node %d at %s", opened["node"], self._servers[0].url)
@@ -592,8 +603,12 @@ class _Attachment:
 
     def _beat(self, place: _Place) -> _Json:
         wait = _HEARTBEAT_WAIT if place.last_status else 0
+        with self.changed:
+            # One too many is listed until the node has refused it.
+            consumers = list(place.session.consumers)[:_CONSUMERS_MAX]
         sent = _now()
-        answer = place.post("heartbeat", {"session": place.id, "waitMs": round(wait * 1000)}, wait)
+        fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
+        answer = place.post("heartbeat", fields, wait)
         if answer["answer"] != "status":
             self._obstacles[place.server.url] = _why(answer)
             self._leave()
@@ -620,6 +635,8 @@ class _Attachment:
         changed = {each["id"] for each in status["changes"]}
         for number, watch in self.watches.items():
             watch._is_stale |= number in changed or status["number"] != place.last_status + 1
+        for number, enrolment in session.consumers.items():
+            enrolment.is_due |= number in status.get("consumers", [])
         place.last_status = status["number"]
         session.lose(status.get("lost", []))
         self.changed.notify_all()
@@ -652,6 +669,8 @@ class _Attachment:
         answer = server.post(0, "check-states", {"states": states}, _OVERDUE + searched / 4)
         if answer["answer"] == "checked" and (answer["absent"] or answer["unserved"]) and searched < 2 * _OVERDUE:
             answer = _refusal("NOT_READY", f"{server.url} does not serve {answer['absent'] + answer['unserved']}")
+        if answer["answer"] == "checked" and answer.get("full") and answer["node"] != self._node:
+            answer = _refusal("FULL", f"{server.url} has no room for another client")
         if answer["answer"] == "checked":
             answer = server.post(answer["node"], "resume-session", self._resumption(session), 2 * _OVERDUE)
         if answer["answer"] == "session-opened":
@@ -849,6 +868,12 @@ class _State:
         self._path = f"{kind}/{name}"
         # A state that was destroyed must not come back by the next call of each client.
         self._may_create = True
+
+    def set_limit(self, size: int) -> None:
+        """Sets how many bytes this may hold, for all its users. 0 brings the default back."""
+        fields = {"state": self._path, "create": self._may_create, "bytes": size}
+        self._attachment.ask("set-limits", fields, self._deadline())
+        self._may_create = False
 
     def _deadline(self) -> float:
         return _now() + self._client._timeout
@@ -1128,6 +1153,7 @@ class _Enrolment:
     state: str
     fields: _Json
     after: int = 0
+    is_due: bool = False
     jobs: dict[int, Job] = field(default_factory=dict)
 
     def is_over(self) -> bool:
@@ -1221,14 +1247,21 @@ class Consumer:
     def _take(self, enrolment: _Enrolment) -> None:
         for place in self._attachment.places(math.inf, enrolment.session):
             while not enrolment.is_over():
+                with self._attachment.changed:
+                    enrolment.is_due = False
                 fields = {"session": place.id, "consumer": enrolment.fields["consumer"], "after": enrolment.after}
-                answer = place.post("take-jobs", fields)
+                answer = place.post("take-jobs", {**fields, "waitMs": _RESTS_AFTER_MS})
                 with self._attachment.changed:
                     if place is not self._attachment.place or _is_passing(answer):
                         break
                     if answer["answer"] != "jobs":
                         return
+                    enrolment.is_due |= answer["last"] != enrolment.after
                     self._on_news(enrolment, answer)
+                    while not enrolment.is_due and not enrolment.is_over() and place is self._attachment.place:
+                        self._attachment.changed.wait(_OVERDUE)
+                    if place is not self._attachment.place:
+                        break
             else:
                 return
 

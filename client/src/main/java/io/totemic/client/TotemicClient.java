@@ -444,16 +444,27 @@ public final class TotemicClient implements Coordinator {
     /** The limits that are stored with a map, a queue or a topic. This never creates it. */
     @InternalApi
     public CompletionStage<StateLimits> limitsOf(final StateName state) {
-        final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), false);
+        return ask(Lane.Kind.REPEATABLE, (session, ms) -> new Call.GetLimits(state, ms))
+                .thenApply(Answer.StoredLimits.class::cast)
+                .thenApply(stored -> new StateLimits(stored.bytes(), stored.events(), stored.ageSeconds()));
+    }
+
+    /** Replaces them. This never creates the state either. */
+    @InternalApi
+    public CompletionStage<?> setLimits(final StateName state, final StateLimits limits) {
+        final Call call = new Call.SetLimits(state, false, null, limits.bytes(), limits.events(), limits.ageSeconds());
+        return ask(Lane.Kind.WRITE, (session, ms) -> call);
+    }
+
+    private CompletionStage<Answer> ask(final Lane.Kind kind, final Lane.Draft draft) {
         return questions
-                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.GetLimits(state, ms))
+                .add(kind, 0, new Terms(loop.nowNs() + timeout.toNanos(), false), draft)
                 .thenApplyAsync(
                         result -> {
                             if (result.answer() instanceof Answer.NotDone notDone) {
                                 throw new NotDoneException(notDone.reason(), notDone.explanation());
                             }
-                            final Answer.StoredLimits stored = (Answer.StoredLimits) result.answer();
-                            return new StateLimits(stored.bytes(), stored.events(), stored.ageSeconds());
+                            return result.answer();
                         },
                         loop.transport.callbacks());
     }

@@ -55,7 +55,11 @@ public abstract class EntryCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "MAP")
     private String name;
 
-    private EntryCommand() {}
+    EntryCommand() {}
+
+    final String name() {
+        return name;
+    }
 
     /** Checks the arguments before anything is sent. A misspelled name must not create a map. */
     ClientBuilder prepare(final ClientBuilder builder) throws IOException {
@@ -97,12 +101,12 @@ public abstract class EntryCommand implements Callable<Integer> {
     }
 
     /** Each call to a map ends within the timeout of the client. */
-    private static <T> T await(final CompletionStage<T> call) throws ExecutionException, InterruptedException {
+    static <T> T await(final CompletionStage<T> call) throws ExecutionException, InterruptedException {
         return call.toCompletableFuture().get();
     }
 
     /** Prints in UTF-8 whatever the locale is, and exactly unless the text could control a terminal. */
-    private static void print(final String text) {
+    static void print(final String text) {
         final String shown = isTerminal() ? text.lines().map(Shown::text).collect(Collectors.joining("\n")) : text;
         System.out.writeBytes((shown + "\n").getBytes(StandardCharsets.UTF_8));
         System.out.flush();

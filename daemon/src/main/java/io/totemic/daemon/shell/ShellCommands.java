@@ -52,6 +52,7 @@ public final class ShellCommands {
             case "remove" -> new EntryCommand.Remove();
             case "watch" -> new EntryCommand.Watch();
             case "destroy" -> new EntryCommand.Destroy();
+            case "limit" -> new LimitCommand();
             default -> null;
         };
     }

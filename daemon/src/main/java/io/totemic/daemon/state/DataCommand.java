@@ -7,6 +7,7 @@ package io.totemic.daemon.state;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.shell.EntryCommand;
+import io.totemic.daemon.shell.LimitCommand;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.engine.Backup;
 import java.io.IOException;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
             EntryCommand.Put.class,
             EntryCommand.Remove.class,
             EntryCommand.Watch.class,
+            LimitCommand.class,
             EntryCommand.Destroy.class
         },
         description = "Show replicated state; change entries and jobs; back up, restore or recover.",

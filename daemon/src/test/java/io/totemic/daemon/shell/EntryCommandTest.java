@@ -8,7 +8,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.totemic.client.wire.StateName;
+import io.totemic.map.SharedMap;
 import io.totemic.queue.WorkQueue;
+import io.totemic.replicated.StateLimits;
 import io.totemic.topic.Topic;
 import java.io.BufferedReader;
 import java.nio.file.Path;
@@ -88,5 +91,33 @@ final class EntryCommandTest {
         assertThat(shell.run("data destroy --accept-data-loss --kind topic mails"))
                 .isEqualTo(new Shell.Result(0, "", ""));
         assertThatThrownBy(topic.lastPlace().toCompletableFuture()::join).hasMessageContaining("does not exist");
+    }
+
+    @Test
+    void shouldShareTheLimitsOfStatesWithJava() throws Exception {
+        final SharedMap<String, String> map = shell.client.map("small", String.class, String.class);
+        final Topic<String> topic = shell.client.topic("small", String.class);
+        map.setLimitBytes(64 * 1024).toCompletableFuture().join();
+        topic.publish("a", "first").toCompletableFuture().join();
+        topic.publish("a", "second").toCompletableFuture().join();
+
+        assertThatThrownBy(map.put("a", "x".repeat(100_000)).toCompletableFuture()::join)
+                .hasMessageContaining("64 KiB");
+        assertThat(shell.run("data limit small").output()).isEqualTo("map small: at most 64 KiB\n");
+        assertThat(shell.run("data limit small --size 1MiB").status()).isZero();
+        map.put("a", "x".repeat(100_000)).toCompletableFuture().join();
+
+        assertThat(shell.run("data limit small --kind topic --events 1 --age 7d").status())
+                .isZero();
+        assertThat(shell.client
+                        .limitsOf(StateName.parse("topic/small"))
+                        .toCompletableFuture()
+                        .join())
+                .isEqualTo(new StateLimits(0, 1, 7 * 24 * 3_600));
+        assertThat(shell.run("data limit small --events 1")).satisfies(refused -> {
+            assertThat(refused.status()).isEqualTo(2);
+            assertThat(refused.errors()).contains("only a topic");
+        });
+        assertThat(shell.run("data limit smal --size 1MiB").errors()).contains("does not exist");
     }
 }

@@ -1,0 +1,101 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.shell;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.totemic.budget.Fill;
+import io.totemic.client.ClientBuilder;
+import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.StateName;
+import io.totemic.daemon.process.ExitStatus;
+import io.totemic.replicated.StateLimits;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Shows or replaces the limits that are stored with a map, a queue or a topic. */
+@Command(
+        name = "limit",
+        description = {
+            "Show or set how large a map or queue may grow, or what a topic retains.",
+            "The options replace all stored limits, so one that is left out has its default again."
+        })
+public final class LimitCommand extends EntryCommand {
+    @Option(names = "--kind", paramLabel = "KIND", description = "What MAP names: map (the default), queue or topic.")
+    private String kind = "map";
+
+    @Option(names = "--size", paramLabel = "SIZE", description = "Such as 512KiB or 4MiB.")
+    private String size;
+
+    @Option(names = "--events", paramLabel = "N", description = "How many events a topic retains.")
+    private Integer events;
+
+    @Option(names = "--age", paramLabel = "TIME", description = "How long a topic retains an event, such as 90m or 7d.")
+    private String age;
+
+    @Option(names = "--default", description = "Remove all stored limits.")
+    private boolean isDefault;
+
+    /** Null if the limits are only shown. */
+    private StateLimits wanted;
+
+    private StateName state;
+
+    @Override
+    ClientBuilder prepare(final ClientBuilder builder) throws IOException {
+        if (!List.of("map", "queue", "topic").contains(kind)) {
+            throw new IllegalArgumentException("--kind is " + kind + ", must be map, queue or topic");
+        }
+        state = StateName.parse(kind + "/" + name());
+        final boolean hasLimits = size != null || events != null || age != null;
+        if (isDefault && hasLimits) {
+            throw new IllegalArgumentException("give either --default or limits");
+        }
+        if (isDefault || hasLimits) {
+            wanted = new StateLimits(
+                    size == null ? 0 : amountOf("--size", size, "4MiB", text -> text.getBytes("it")),
+                    events == null ? 0 : amountOf("--events", events.toString(), "1000", text -> text.getLong("it")),
+                    age == null ? 0 : amountOf("--age", age, "7d", text -> text.getDuration("it", TimeUnit.SECONDS)));
+        }
+        return super.prepare(builder);
+    }
+
+    /** A limit of 0 would mean the default, which nobody who writes it expects. */
+    private static int amountOf(
+            final String option, final String text, final String example, final ToLongFunction<Config> reader) {
+        final String rule = option + " is " + text + ", must be a positive amount such as " + example;
+        try {
+            final long amount = reader.applyAsLong(ConfigFactory.parseMap(Map.of("it", text)));
+            if (amount <= 0 || amount > Integer.MAX_VALUE) {
+                throw new IllegalArgumentException(rule);
+            }
+            return (int) amount;
+        } catch (final ConfigException unreadable) {
+            throw new IllegalArgumentException(rule, unreadable);
+        }
+    }
+
+    @Override
+    int run(final TotemicClient client) throws ExecutionException, InterruptedException {
+        if (wanted != null) {
+            await(client.setLimits(state, wanted));
+        }
+        print(state + ": " + describe(wanted == null ? await(client.limitsOf(state)) : wanted));
+        return ExitStatus.OK;
+    }
+
+    private static String describe(final StateLimits limits) {
+        return (limits.bytes() == 0 ? "the default size" : "at most " + Fill.of(limits.bytes()))
+                + (limits.events() == 0 ? "" : ", at most " + limits.events() + " events")
+                + (limits.ageSeconds() == 0 ? "" : ", each for " + limits.ageSeconds() + " s");
+    }
+}
