@@ -9,6 +9,7 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.RealTimeTransport;
+import io.totemic.client.wire.TlsSocket;
 import io.totemic.client.wire.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -484,11 +485,8 @@ final class HttpTransport extends RealTimeTransport {
 
     private static Failed unsent(final Exception failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException) {
-                return new Failed(
-                        Failure.DENIED,
-                        "its certificate must have its name, and come from an authority in the CA file of the client: "
-                                + cause.getMessage());
+            if (cause instanceof CertificateException refusal) {
+                return new Failed(Failure.DENIED, TlsSocket.explain(refusal));
             }
             if (cause instanceof UnknownHostException) {
                 return new Failed(Failure.UNREACHABLE, "its name cannot be resolved");

@@ -18,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -49,14 +48,6 @@ final class HealthRoutes extends AllDirectives {
     private final HealthChecks checks;
     private final Supplier<CompletionStage<SortedMap<String, List<GroupMember>>>> groups;
     private final RolloutReadiness rollout = new RolloutReadiness();
-
-    HealthRoutes(
-            final ActorSystem<?> system,
-            final ViewQuestion question,
-            final Replicas replicas,
-            final HostConditions host) {
-        this(system, question, replicas, host, () -> CompletableFuture.completedFuture(new TreeMap<>()));
-    }
 
     HealthRoutes(
             final ActorSystem<?> system,

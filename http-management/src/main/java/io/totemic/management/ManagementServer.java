@@ -214,6 +214,7 @@ public final class ManagementServer {
         final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
         final CompletionStage<Done> end = stopping;
         end.thenRun(routes::close);
+        engines.map(tls -> tls.watch(system, node.journal().host())).ifPresent(looks -> end.thenRun(looks::cancel));
         final ClientBudget budget = node.journal().host().clients();
         final Occupancy occupancy = new Occupancy(budget, connectionsMax(), System::nanoTime);
         final ClientRoutes clients = new ClientRoutes(system, gateway(occupancy), settings.access(), budget);

@@ -122,7 +122,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     /** For a server on which Pekko Management does not answer probes; called before the first request. */
     void addHealth() {
         final Route health = new HealthRoutes(
-                        system, question, node.replicas(), node.journal().host())
+                        system, question, node.replicas(), node.journal().host(), node.groups())
                 .routes();
         add("/ready", health);
         add("/alive", health);

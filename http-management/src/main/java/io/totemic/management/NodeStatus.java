@@ -52,6 +52,7 @@ final class NodeStatus {
                                 NodeResources.of(node.replicas()).budget().states(),
                                 node.journal().host().clients().usage(),
                                 node.journal().host().nextStart(),
+                                node.journal().host().certificate(),
                                 NodeResources.of(node.replicas()).warnings()),
                         System.currentTimeMillis(),
                         ZoneId.systemDefault()));

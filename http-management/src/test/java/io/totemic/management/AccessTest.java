@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.wire.TlsSocket;
+import io.totemic.journal.ServedCertificate;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
 import io.totemic.management.access.HttpsSettings;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.CertificateException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,6 +106,16 @@ final class AccessTest {
 
         authority.writeCertificate(trusted);
         assertThatThrownBy(() -> subjectFor(tls)).hasCauseInstanceOf(CertificateException.class);
+    }
+
+    @Test
+    void shouldTellStatusAndMetricsOfTheCertificate() throws Exception {
+        assertThat(server.send("GET", "/metrics").body())
+                .contains("\ntotemic_certificate_expiry_timestamp_seconds ", "\ntotemic_certificate_expiring 0");
+
+        server.node.journal().host().onCertificate(new ServedCertificate(Instant.EPOCH, true, List.of("renew it")));
+
+        assertThat(server.send("GET", "/cluster/status").body()).contains("renew it");
     }
 
     private String subjectFor(final SSLContext tls) throws IOException {

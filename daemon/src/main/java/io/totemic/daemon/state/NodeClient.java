@@ -6,21 +6,23 @@ package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.wire.SavedText;
 import io.totemic.client.wire.TlsSocket;
-import io.totemic.config.SmallFile;
+import io.totemic.client.wire.TokenLine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLHandshakeException;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options that name a running node, and the requests to it. */
@@ -59,6 +61,15 @@ final class NodeClient {
             defaultValue = "${env:TOTEMIC_CA_FILE}",
             description = "Certificates to trust for HTTPS; by default $TOTEMIC_CA_FILE.")
     private Path authorities;
+
+    @Option(
+            names = "--folder",
+            paramLabel = "DIR",
+            description = "The operators' folder from totemic setup; without --node, its first keeper is asked.")
+    private Path folder;
+
+    @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
+    private CommandLine.Model.CommandSpec command;
 
     private final ObjectMapper json = new ObjectMapper();
 
@@ -126,7 +137,21 @@ final class NodeClient {
         }
     }
 
+    private void completeFrom(final ClientFolder files) throws IOException {
+        final CommandLine.ParseResult given = command.commandLine().getParseResult();
+        try {
+            node = given.hasMatchedOption("--node") ? node : files.servers().get(0);
+        } catch (final IllegalArgumentException unusable) {
+            throw new IOException(unusable.getMessage(), unusable);
+        }
+        authorities = given.hasMatchedOption("--ca") ? authorities : files.caFile();
+        tokenFile = tokenFile == null ? files.tokenFile() : tokenFile;
+    }
+
     private HttpURLConnection prepare(final String route) throws IOException {
+        if (folder != null) {
+            completeFrom(new ClientFolder(folder));
+        }
         final String base = (node.matches("https?://.*") ? node : "http://" + node).replaceFirst("/$", "");
         final HttpURLConnection connection;
         try {
@@ -155,10 +180,11 @@ final class NodeClient {
                 && !InetAddress.getByName(connection.getURL().getHost()).isLoopbackAddress()) {
             throw new IOException("the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
         }
-        final String token = new String(SmallFile.read(tokenFile), StandardCharsets.ISO_8859_1).strip();
-        if (!token.matches("\\p{Graph}+")) {
-            throw new IOException(tokenFile + " does not contain a token");
+        try {
+            connection.setRequestProperty(
+                    "Authorization", "Bearer " + TokenLine.firstIn(SavedText.decode(SavedText.read(tokenFile))));
+        } catch (final IllegalArgumentException mistake) {
+            throw new IOException(tokenFile + " cannot be used: " + mistake.getMessage(), mistake);
         }
-        connection.setRequestProperty("Authorization", "Bearer " + token);
     }
 }

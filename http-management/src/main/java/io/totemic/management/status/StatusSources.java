@@ -9,6 +9,7 @@ import io.totemic.Replicas;
 import io.totemic.budget.BudgetUse;
 import io.totemic.config.NextStart;
 import io.totemic.journal.JournalPage;
+import io.totemic.journal.ServedCertificate;
 import io.totemic.memory.ClientBudget;
 import io.totemic.memory.StateUse;
 import io.totemic.protocol.SickNode;
@@ -46,4 +47,5 @@ public record StatusSources(
         List<StateUse> states,
         ClientBudget.Usage clients,
         Optional<NextStart> nextStart,
+        Optional<ServedCertificate> certificate,
         List<StateType.Warning> ofStates) {}

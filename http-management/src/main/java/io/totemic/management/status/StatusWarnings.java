@@ -29,6 +29,7 @@ final class StatusWarnings {
     static List<String> of(final StatusSources sources, final Times times) {
         final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
         sources.nextStart().ifPresent(start -> warnings.add(start.sentence()));
+        sources.certificate().ifPresent(served -> warnings.addAll(served.warnings()));
         sources.sickNodes().stream()
                 // The notices of votequorum say more about the nodes that it names.
                 .filter(sick -> !sources.view().quorum().sickNodes().contains(sick))

@@ -331,6 +331,7 @@ final class StatusPageTest {
                         states,
                         clients,
                         nextStart,
+                        Optional.empty(),
                         List.of()),
                 NOW_MS,
                 ZONE);
