@@ -26,7 +26,6 @@ import io.totemic.replicated.StateKind;
 import io.totemic.replicated.StateLimits;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
-import io.totemic.topic.data.Retention;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -429,7 +428,7 @@ public sealed interface Call {
         public SetLimits {
             ToLimits.check(state);
             final StateLimits limits = new StateLimits(bytes, events, ageSeconds);
-            final var unused = state.kind().equals(TopicStore.KIND) ? Retention.of(limits).bytes() : limits.onlyBytes();
+            final var unused = state.kind().equals(TopicStore.KIND) ? TopicStore.retentionOf(limits).bytes() : limits.onlyBytes();
         }
 
         public StateLimits toLimits() {

@@ -102,7 +102,7 @@ final class EntryCommandTest {
         topic.publish("a", "second").toCompletableFuture().join();
 
         assertThatThrownBy(map.put("a", "x".repeat(100_000)).toCompletableFuture()::join)
-                .hasMessageContaining("64 KiB");
+                .hasMessageContaining("its limit is 65536");
         assertThat(shell.run("data limit small").output()).isEqualTo("map small: at most 64 KiB\n");
         assertThat(shell.run("data limit small --size 1MiB").status()).isZero();
         map.put("a", "x".repeat(100_000)).toCompletableFuture().join();
