@@ -67,7 +67,8 @@ public final class StateBudget {
     private static final int REVIEW_STEPS = 256;
 
     private static final int NAMED_STATES = 3;
-    private static final long BYTES_MIN = 1024 * 1024;
+    private static final long MEBIBYTE = 1024 * 1024;
+    private static final long BYTES_MIN = MEBIBYTE;
     private static final long WINDOW_MIN_BYTES = 128 * 1024;
 
     /** The refusals of one state. */
@@ -402,7 +403,7 @@ public final class StateBudget {
                 ? Optional.empty()
                 : Optional.of("this node has too little memory for " + titleOf(account.group()) + ", which needs "
                         + Fill.of(bytes) + " beside " + Fill.of(allBytes - bytes) + " of other states. Its heap has "
-                        + Fill.of(heapBytes) + ": restart it with at least -Xmx" + ((4 * allBytes >> 20) + 1) + "m");
+                        + Fill.of(heapBytes) + ": restart it with at least -Xmx" + (4 * allBytes / MEBIBYTE + 1) + "m");
     }
 
     void onChanged(final String group, final Footprint before, final Footprint now, final int moreServing) {

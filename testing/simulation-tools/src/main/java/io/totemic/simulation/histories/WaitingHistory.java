@@ -56,7 +56,7 @@ final class WaitingHistory implements History {
     private static final List<Integer> WAITS_S = List.of(2, 100, 200, 300, 300);
     private static final int AGE_S = 200;
     private static final Duration STEP = Duration.ofMillis(100);
-    private static final Duration WRITING = Duration.ofSeconds(180);
+    private static final Duration WRITING = Duration.ofMinutes(3);
     private static final Duration PUNCTUAL = Duration.ofSeconds(3);
     private static final Duration LAST = Duration.ofSeconds(90);
 
