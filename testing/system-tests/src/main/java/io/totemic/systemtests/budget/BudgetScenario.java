@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.budget;
 
+import io.totemic.systemtests.clients.HangingClients;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "budget",
         description = "Fills three nodes with small heaps until they refuse, kills and starts them, adds a blank fourth"
-                + " node, and empties them. Odd nodes run G1, even ones the serial collector.")
+                + " node, and empties them. Odd nodes run G1, even ones the serial collector. A last round fills keepers"
+                + " through clients, of which some hang.")
 public final class BudgetScenario extends Scenario {
     static final List<Integer> FIRST_NODES = List.of(1, 2, 3);
 
@@ -94,6 +96,9 @@ public final class BudgetScenario extends Scenario {
     @Option(names = "--only-together", description = "Skip the rounds with one kind of input.")
     private boolean isOnlyTogether;
 
+    @Option(names = "--only-clients", description = "Run only the last round.")
+    private boolean isOnlyClients;
+
     @Override
     protected String title() {
         return "Budget: nodes with " + heapMiB + " MiB of heap are filled until they refuse";
@@ -101,12 +106,17 @@ public final class BudgetScenario extends Scenario {
 
     @Override
     protected void run() throws Exception {
-        if (!isOnlyTogether && inputs.size() > 1) {
+        if (!isOnlyClients && !isOnlyTogether && inputs.size() > 1) {
             for (final Input input : inputs) {
                 runRound(List.of(input));
             }
         }
-        runRound(inputs);
+        if (!isOnlyClients) {
+            runRound(inputs);
+        }
+        if (isOnlyClients || inputs.size() == Input.values().length) {
+            HangingClients.playRound(options, heapMiB, report());
+        }
     }
 
     private void runRound(final List<Input> given) throws InterruptedException {

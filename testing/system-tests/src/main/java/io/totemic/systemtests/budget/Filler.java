@@ -13,8 +13,11 @@ interface Filler {
     /** How long a filler waits when its node has too many calls pending. */
     long PAUSE_MS = 10;
 
-    /** Opens the maps or the lock table. Confirmed keys are noted in the directory, which all nodes share. */
+    /** Opens the maps, the queues or the lock table. Confirmed keys are noted in the directory, which all nodes share. */
     static Filler open(final Input input, final EmbeddedNode node, final Path directory) {
+        if (input == Input.JOBS) {
+            return new QueueFiller(input, node, directory);
+        }
         return input.maps > 0 ? new MapFiller(input, node, directory) : new LockFiller(input, node);
     }
 
@@ -29,6 +32,6 @@ interface Filler {
         return 0;
     }
 
-    /** Removes all entries of every fourth map, or releases the locks of this node. */
+    /** Removes all entries of every fourth map, or the jobs or the locks of this node. */
     void empty();
 }

@@ -13,6 +13,7 @@ enum Input {
     LARGEST_VALUES(3, 0, 2_000_000),
     LONG_KEYS(1, 50_000, 4),
     MANY_MAPS(60, 0, 20_000),
+    JOBS(0, 0, 50_000),
     LOCKS(0, 100, 0),
     WAITERS(0, 0, 0);
 

@@ -5,6 +5,7 @@
 package io.totemic.systemtests.clients;
 
 import io.totemic.async.Deadline;
+import io.totemic.daemon.Daemon;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -42,6 +43,12 @@ public final class KeeperRing extends Ring {
     /** With the daemons of the build in that directory. */
     public KeeperRing ofBuild(final Path home) {
         daemon = Commands.withClassesOf(home, daemon);
+        return this;
+    }
+
+    /** With another heap than the launcher gives. */
+    KeeperRing withHeap(final int mib) {
+        daemon = Commands.java("-Xmx" + mib + "m", "-XX:+ExitOnOutOfMemoryError", Daemon.class.getName(), "node");
         return this;
     }
 
