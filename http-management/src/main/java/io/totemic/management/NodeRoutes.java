@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -43,6 +44,8 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private final EventStreams streams;
     private final MetricsRoutes metrics;
     private final RequestBudget budget;
+    private final NodeStatus status;
+    private final Cancellable watching;
 
     /** Without {@code /ready} and {@code /alive}. Starts to measure rates. */
     NodeRoutes(
@@ -60,12 +63,13 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         streams = new EventStreams(new Pulse(system, this::lastEvent).beats());
         metrics = new MetricsRoutes(question, node, cluster.name());
         budget = new RequestBudget(system, node.journal().host().clients());
+        status = new NodeStatus(question, node, cluster.name());
         addAll(cluster, guard);
         rates.start(system);
+        watching = status.watch(system);
     }
 
     private void addAll(final ServedCluster cluster, final WriteGuard guard) {
-        final NodeStatus status = new NodeStatus(question, node, cluster.name());
         final RingRoutes members = new RingRoutes(question, cluster.addresses());
         final LivePictures pictures = new LivePictures(question, node, status, rates);
         final Route page = new PageRoutes().routes();
@@ -194,6 +198,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     public void close() {
         streams.stop();
         rates.stop();
+        watching.cancel();
         metrics.close();
     }
 }

@@ -13,6 +13,7 @@ import io.totemic.management.Paging.PageView;
 import io.totemic.memory.StateUse;
 import io.totemic.payload.PayloadJson;
 import io.totemic.protocol.NodeId;
+import io.totemic.queue.QueueStore;
 import io.totemic.replicated.StateKind;
 import io.totemic.roles.RolesType;
 import io.totemic.spi.Content;
@@ -58,7 +59,8 @@ final class StateLists {
             String noun,
             boolean holdsData,
             boolean dropsOldest,
-            List<String> troubles) {}
+            List<String> troubles,
+            List<String> warnings) {}
 
     record LockView(
             String table,
@@ -125,8 +127,10 @@ final class StateLists {
     }
 
     /** With a label, only the replicas of that kind are listed. */
-    PageView<ReplicaView> replicas(final Paging paging, final boolean withLeaders, final Optional<String> label) {
+    PageView<ReplicaView> replicas(
+            final Paging paging, final boolean withLeaders, final boolean withQueues, final Optional<String> label) {
         final Predicate<StateKind> kinds = kind -> (withLeaders || !LEADERS.test(kind))
+                && (withQueues || !kind.equals(QueueStore.KIND))
                 && label.map(kind.label()::equals).orElse(true);
         return paging.page(from -> from(from, kinds), StateLists::groupOf, this::replicaView);
     }
@@ -210,6 +214,7 @@ final class StateLists {
         final Optional<StateUse> use = Optional.ofNullable(uses.get(groupOf(replica)));
         final Optional<StateType> type = StateTypes.of(groupOf(replica));
         final Content content = resources.contentOf(replica);
+        final Map<String, Long> counts = content.counts();
         return new ReplicaView(
                 groupOf(replica),
                 kindOf(replica).label(),
@@ -225,11 +230,15 @@ final class StateLists {
                         .orElse(null),
                 use.map(StateUse::refusals).orElse(0L),
                 replica.hasOnlyKeepers(),
-                content.counts(),
+                counts,
                 kindOf(replica).noun(),
                 type.map(StateType::holdsData).orElse(true),
                 use.isPresent() && use.get().footprint().whenFull().dropsOldest(),
-                type.map(StateType::troubles).orElse(List.of()));
+                type.map(StateType::troubles).orElse(List.of()),
+                type.filter(known -> isServing(replica)).stream()
+                        .flatMap(known -> known.warnings(nameOf(replica), counts).stream())
+                        .map(StateType.Warning::sentence)
+                        .toList());
     }
 
     private static LeaderView leaderView(final Inspection election) {

@@ -52,14 +52,13 @@ final class StateRoutes extends AllDirectives {
     }
 
     Route replicas() {
-        return parameterOptional(
-                "leaders",
-                leaders -> parameterOptional(
-                        "kind",
-                        kind -> list(
-                                "replicas",
-                                (lists, paging) ->
-                                        lists.replicas(paging, !leaders.equals(Optional.of("false")), kind))));
+        return parameterMap(query -> list(
+                "replicas",
+                (lists, paging) -> lists.replicas(
+                        paging,
+                        !"false".equals(query.get("leaders")),
+                        !"false".equals(query.get("queues")),
+                        Optional.ofNullable(query.get("kind")))));
     }
 
     Route locks() {

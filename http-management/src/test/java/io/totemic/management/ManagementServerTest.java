@@ -308,14 +308,15 @@ final class ManagementServerTest {
         assertThat(page.headers().firstValue("content-type")).hasValue("text/plain; charset=UTF-8");
         assertThat(page.headers().firstValue("totemic-level")).hasValue("warning");
         assertThat(page.body())
-                .startsWith("2 of 3 nodes are up and quorate; absent: node 3, never seen\n\nNodes of cluster house\n");
+                .startsWith("2 of 3 nodes are up and quorate; absent: node 3, never seen\n\nWarnings\n")
+                .contains("\n\nNodes of cluster house\n");
         assertThat(get("/cluster/status?format=colour").body()).startsWith("\u001b[");
 
         final JsonNode json = json(get("/cluster/status"));
         assertThat(json.get("level").asText()).isEqualTo("warning");
         assertThat(json.at("/nodes/1")).isEqualTo(json("""
                 {"nodeId": 2, "name": "", "addresses": ["127.0.0.2"], "votes": 2, "isUp": true, "sinceMs": 0,
-                 "isSeen": false}"""));
+                 "isSeen": false, "isKeeper": false}"""));
         assertThat(get("/cluster/status?format=xml").statusCode()).isEqualTo(400);
     }
 

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.totemic.budget.Fill;
+import io.totemic.management.status.Sizes;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -109,7 +110,7 @@ final class ForPeople {
         if (!bytes.isNumber()) {
             return "";
         }
-        return limit.isNumber() ? Fill.of(bytes.asLong(), limit.asLong()) : Fill.of(bytes.asLong());
+        return limit.isNumber() ? Sizes.of(bytes.asLong(), limit.asLong()) : Fill.of(bytes.asLong());
     }
 
     /** How much of the budget all states use; empty if the node does not say. */

@@ -112,7 +112,7 @@ final class DataCommandTest {
         cluster.node(1).election("billing");
         awaitOutput("leaders", "billing election 2 1 ");
         assertThat(run(0, "list" + node))
-                .containsPattern("\norders map yes 2500 0.\\d of 64 MiB yes")
+                .containsPattern("\norders map yes 2500 [\\d.]+ KiB of 64 MiB yes")
                 .contains("All state together: ");
         assertThat(run(0, "entries orders --json" + withToken).lines())
                 .hasSize(2_500)

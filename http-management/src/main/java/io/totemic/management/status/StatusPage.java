@@ -4,7 +4,6 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.budget.Fill;
 import io.totemic.protocol.Shown;
 import io.totemic.spi.StateType;
 import io.totemic.spi.StateTypes;
@@ -38,12 +37,12 @@ public final class StatusPage {
 
     private String write() {
         text.line(levelColour(), "", view.verdict());
+        section("Warnings", view.warnings());
         states();
         nodes();
         quorum();
         section("Links", view.links());
         groups();
-        section("Warnings", view.warnings());
         changes();
         return text.toString();
     }
@@ -79,7 +78,10 @@ public final class StatusPage {
                     padded(addresses.get(i), addressWidth),
                     node.votes(),
                     node.votes() == 1 ? " " : "s");
-            text.line(node.isUp() ? TerminalText.PLAIN : TerminalText.RED, row, state(node));
+            text.line(
+                    node.isUp() ? TerminalText.PLAIN : TerminalText.RED,
+                    row,
+                    (node.isKeeper() ? "keeper, " : "") + state(node));
         }
     }
 
@@ -130,9 +132,9 @@ public final class StatusPage {
     /** First, because the operator of an application looks for these; first those that do not serve, then data. */
     private void states() {
         final List<StatusView.Group> states = view.groups().stream()
-                .filter(group -> group.replica() != null)
-                .sorted(Comparator.comparing(
-                                (StatusView.Group group) -> group.replica().equals("serves"))
+                .filter(group -> group.kind() != null && !group.isInternal())
+                .sorted(Comparator.comparing((StatusView.Group group) ->
+                                group.replica() == null || group.replica().equals("serves"))
                         .thenComparing(group -> StateTypes.of(group.name())
                                 .filter(StateType::holdsData)
                                 .isEmpty())
@@ -140,7 +142,7 @@ public final class StatusPage {
                 .toList();
         final String used = view.budgets().stream()
                 .filter(budget -> budget.name().equals(StatusView.Budget.STATE) && budget.limitBytes() > 0)
-                .map(budget -> ", " + Fill.of(budget.usedBytes(), budget.limitBytes()))
+                .map(budget -> ", " + Sizes.of(budget.usedBytes(), budget.limitBytes()))
                 .collect(Collectors.joining());
         rows("Replicated state" + used, states, StatusPage::replica);
     }
@@ -148,7 +150,9 @@ public final class StatusPage {
     private void groups() {
         rows(
                 "Groups",
-                view.groups().stream().filter(group -> group.replica() == null).toList(),
+                view.groups().stream()
+                        .filter(group -> group.kind() == null && !group.isInternal())
+                        .toList(),
                 StatusPage::members);
     }
 
@@ -186,6 +190,9 @@ public final class StatusPage {
     }
 
     private static String replica(final StatusView.Group group) {
+        if (group.replica() == null) {
+            return "not open here; " + members(group);
+        }
         return group.replica().equals("serves")
                 ? "serves; " + members(group)
                 : "does not serve here: " + group.replica() + "; " + members(group);

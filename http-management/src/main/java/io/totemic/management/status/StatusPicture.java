@@ -85,7 +85,7 @@ public final class StatusPicture {
                 links,
                 groups,
                 changes(),
-                StatusWarnings.of(sources, times),
+                StatusWarnings.of(sources, nodes, times),
                 List.of(
                         new StatusView.Budget(
                                 StatusView.Budget.STATE,
@@ -118,7 +118,14 @@ public final class StatusPicture {
         final boolean isUp = members.contains(id);
         final boolean isKnown = presence != null && presence.isMember() == isUp;
         return new StatusView.Node(
-                id.unsigned(), name, addresses, votes, isUp, isKnown ? presence.sinceMs() : 0, presence != null);
+                id.unsigned(),
+                name,
+                addresses,
+                votes,
+                isUp,
+                isKnown ? presence.sinceMs() : 0,
+                presence != null,
+                sources.seen().keepers().contains(id));
     }
 
     private StatusView.Quorum quorum() {

@@ -48,4 +48,5 @@ public record StatusSources(
         ClientBudget.Usage clients,
         Optional<NextStart> nextStart,
         Optional<ServedCertificate> certificate,
-        List<StateType.Warning> ofStates) {}
+        List<StateType.Warning> ofStates,
+        Sightings.Seen seen) {}

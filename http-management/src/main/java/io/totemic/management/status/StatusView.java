@@ -6,6 +6,7 @@ package io.totemic.management.status;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.StateTypes;
 import java.util.List;
 
@@ -92,10 +93,29 @@ public record StatusView(
      * @param isUp whether it is on the ring
      * @param sinceMs since when it has been on the ring, or absent; 0 if that is not known
      * @param isSeen whether it has been on the ring since this node started
+     * @param isKeeper whether it is a keeper; for an absent node, whether this node has last seen it as one
      */
-    @JsonPropertyOrder({"nodeId", "name", "addresses", "votes", "isUp", "sinceMs", "isSeen"})
+    @JsonPropertyOrder({"nodeId", "name", "addresses", "votes", "isUp", "sinceMs", "isSeen", "isKeeper"})
     public record Node(
-            long nodeId, String name, List<String> addresses, int votes, boolean isUp, long sinceMs, boolean isSeen) {
+            long nodeId,
+            String name,
+            List<String> addresses,
+            int votes,
+            boolean isUp,
+            long sinceMs,
+            boolean isSeen,
+            boolean isKeeper) {
+        /** A node that is not known to be a keeper. */
+        public Node(
+                final long nodeId,
+                final String name,
+                final List<String> addresses,
+                final int votes,
+                final boolean isUp,
+                final long sinceMs,
+                final boolean isSeen) {
+            this(nodeId, name, addresses, votes, isUp, sinceMs, isSeen, false);
+        }
 
         /** How sentences call it. */
         String title() {
@@ -110,13 +130,43 @@ public record StatusView(
      * @param nodes where they are
      * @param replica state of the replica on this node: {@code serves}, or why it does not; null if there is none
      */
-    @JsonPropertyOrder({"name", "members", "nodes", "replica", "title"})
+    @JsonPropertyOrder({"name", "members", "nodes", "replica", "title", "kind", "noun", "stateName", "isInternal"})
     public record Group(String name, int members, List<Long> nodes, String replica) {
 
         /** As the application knows it: {@code map payments} for the group {@code totemic.map/payments}. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public String title() {
-            return replica == null && StateTypes.of(name).isEmpty() ? name : StateTypes.titleOf(name);
+            return isState() ? StateTypes.titleOf(name) : name;
+        }
+
+        /** The kind of its state as routes name it, such as {@code map}; null for a group without a state. */
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public String kind() {
+            return isState() ? StateTypes.kindOf(name).label() : null;
+        }
+
+        /** The same for a sentence, such as {@code lock table}. */
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public String noun() {
+            return isState() ? StateTypes.kindOf(name).noun() : null;
+        }
+
+        /** The name that the application has given its state; null for a group without a state. */
+        @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+        public String stateName() {
+            return isState() ? StateTypes.kindOf(name).nameOf(name) : null;
+        }
+
+        /** Whether the nodes use it only among themselves, so that it tells an operator nothing. */
+        @JsonProperty(value = "isInternal", access = JsonProperty.Access.READ_ONLY)
+        public boolean isInternal() {
+            return name.equals(Keeping.KEEPERS)
+                    || name.equals(Keeping.VOTERS)
+                    || StateTypes.kindOf(name).label().equals("planning");
+        }
+
+        private boolean isState() {
+            return replica != null || StateTypes.of(name).isPresent();
         }
     }
 

@@ -6,6 +6,7 @@ package io.totemic.management.status;
 
 import io.totemic.journal.Disturbances;
 import io.totemic.memory.StateUse;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.codec.FrameFault;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -26,7 +27,7 @@ final class StatusWarnings {
 
     private StatusWarnings() {}
 
-    static List<String> of(final StatusSources sources, final Times times) {
+    static List<String> of(final StatusSources sources, final List<StatusView.Node> nodes, final Times times) {
         final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
         sources.nextStart().ifPresent(start -> warnings.add(start.sentence()));
         sources.certificate().ifPresent(served -> warnings.addAll(served.warnings()));
@@ -42,14 +43,11 @@ final class StatusWarnings {
         }
         sources.states().stream().filter(StateUse::isNearlyFull).forEach(state -> warnings.add(state.warning()));
         sources.ofStates().forEach(warning -> warnings.add(warning.sentence()));
+        addAbsentKeepers(warnings, sources, nodes);
         sources.failedLinks().forEach(link -> warnings.add(link.sentence()));
         add(warnings, sources.journal().pauses(), times, "this process stood still", "longest");
         add(warnings, sources.journal().lateTokens(), times, "the token was late", "latest after");
-        sources.view()
-                .tracker()
-                .timesSlow()
-                .forEach((node, count) -> warnings.add(
-                        "node " + node + " has slowed the ring down " + StatusPicture.count(count, "time")));
+        addSlowNodes(warnings, sources, times);
         final String drops = sources.view().drops().entrySet().stream()
                 .filter(drop -> drop.getValue() > 0 && !USUAL.contains(drop.getKey()))
                 .map(StatusWarnings::kind)
@@ -68,6 +66,30 @@ final class StatusWarnings {
                 .forEach((node, lacked) -> warnings.add("node " + node
                         + " runs another build, without the capabilities " + lacked + " that this node has"));
         return warnings;
+    }
+
+    /** Without quorum nothing works, which the verdict says. */
+    private static void addAbsentKeepers(
+            final List<String> warnings, final StatusSources sources, final List<StatusView.Node> nodes) {
+        final List<String> absent = nodes.stream()
+                .filter(node -> node.isKeeper() && !node.isUp())
+                .map(StatusView.Node::title)
+                .toList();
+        if (!absent.isEmpty() && sources.view().verdict().state() == QuorumVerdict.State.QUORATE) {
+            warnings.add("while the keeper" + (absent.size() == 1 ? " on " : "s on ") + String.join(", ", absent)
+                    + (absent.size() == 1 ? " is" : " are") + " absent, no map in memory can be created and no state"
+                    + " destroyed; new durable states usually work");
+        }
+    }
+
+    private static void addSlowNodes(final List<String> warnings, final StatusSources sources, final Times times) {
+        sources.view().tracker().timesSlow().forEach((node, count) -> {
+            final long atMs = sources.seen().slowAtMs().getOrDefault(node, 0L);
+            if (sources.view().membership().members().contains(node) && times.nowMs() - atMs < RECENT_MS) {
+                warnings.add("node " + node + " has slowed the ring down " + StatusPicture.count(count, "time")
+                        + ", last at about " + times.at(atMs) + "; if it goes on, check its load and its network");
+            }
+        });
     }
 
     private static void add(

@@ -1,12 +1,10 @@
-// Who has joined which group. Groups with a replica on this node are shown as state.
+// Who has joined which group. Those of states are shown as state, and those of Totemic itself not at all.
 
 import {byId, html, setText} from "./dom.js";
-import {drawBudget} from "./fill.js";
 
 export function drawGroups({status}) {
   const {nodes} = status;
-  const groups = status.groups.filter((group) => group.replica === null);
-  drawBudget(byId("clients"), "Memory for clients", status, "clients");
+  const groups = status.groups.filter((group) => group.kind === null && !group.isInternal);
   setText(byId("no-groups"), `Nobody has joined ${status.groups.length > 0 ? "any other" : "a"} group.`);
   byId("no-groups").hidden = groups.length > 0;
   byId("members").hidden = groups.length === 0;

@@ -142,10 +142,10 @@ export class Ring {
       }
       const hasRoom = all.length <= LABELS_MAX;
       setText(name, hasRoom ? `${node.name || (node.isUp ? "" : state)} ` : "");
-      setText(
-        detail,
-        !hasRoom ? "" : !node.isUp && node.name ? state : node.nodeId === picture.status.node ? "this node" : "",
-      );
+      const remark = !node.isUp && node.name ? state : node.nodeId === picture.status.node ? "this node" : "";
+      const details = [node.isKeeper && "keeper", remark].filter(Boolean);
+      // Labels beside the ring have room for one of them.
+      setText(detail, !hasRoom ? "" : (label.anchor === "middle" ? details.join(", ") : (details[0] ?? "")));
     }
   }
 

@@ -10,10 +10,11 @@ export function drawVotes({status, quorum}) {
   const rows = status.nodes.map((node) => {
     const since = node.sinceMs > 0 ? ` for ${length(status.atMs - node.sinceMs)}` : "";
     const state = node.isUp ? `up${since}` : node.isSeen ? `absent${since}` : "absent, never seen";
+    const host = [node.name, node.isKeeper && "keeper"].filter(Boolean).join(", ");
     return html(
       "tr",
       {class: node.isUp ? "up" : "absent"},
-      html("th", {scope: "row"}, `${node.nodeId}`, node.name ? html("span", {class: "host"}, ` ${node.name}`) : null),
+      html("th", {scope: "row"}, `${node.nodeId}`, host === "" ? null : html("span", {class: "host"}, ` ${host}`)),
       html("td", {}, state),
       html("td", {class: "number"}, String(node.votes)),
       html("td", {class: "address"}, node.addresses.join(" ")),

@@ -30,6 +30,8 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.spi.Keeping;
+import io.totemic.spi.StateType;
 import io.totemic.totem.TrackerStatus;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -95,6 +97,10 @@ final class StatusPageTest {
     private final List<JournalPage.Entry> events = new ArrayList<>();
     private final Map<FrameFault, Long> drops = new TreeMap<>();
     private ClientBudget.Usage clients = new ClientBudget.Usage(0, 64 << 20, 0);
+    private final TreeMap<NodeId, Long> timesSlow = new TreeMap<>();
+    private final List<StateType.Warning> ofStates = new ArrayList<>();
+    private final Sightings sightings = new Sightings();
+    private long nowMs = NOW_MS;
     private JournalPage.Entry quorum;
     private OptionalInt mayFailWithDevice = OptionalInt.empty();
     private Disturbances pauses = new Disturbances(0, 0, 0);
@@ -130,12 +136,12 @@ final class StatusPageTest {
         assertThat(view.level()).isEqualTo("warning");
         assertThat(StatusPage.of(view, ZONE, false))
                 .containsSubsequence(
+                        "clients of this node use 52 of 64 MiB",
                         "Replicated state",
                         "  map payments        serves",
                         "election billing",
                         "default lock table",
-                        "Nodes",
-                        "clients of this node use 52 of 64 MiB")
+                        "Nodes")
                 .doesNotContain("totemic.map", "totemic.locks", "Groups");
     }
 
@@ -230,6 +236,10 @@ final class StatusPageTest {
         assertThat(page).isEqualTo("""
                 2 of 3 nodes are up and quorate; absent: node 3 for 4 min
 
+                Warnings
+                  this process stood still 2 times, longest 1 s, last 5 min ago
+                  frames from the network were dropped: 35 tag
+
                 Replicated state, 0 of 1 MiB
                   state machine orders  does not serve here: its state is on the way; 2 members
                                         on nodes 1, 2
@@ -251,10 +261,6 @@ final class StatusPageTest {
 
                 Groups
                   a?[2Jname that is longer than a column  1 member on node 1
-
-                Warnings
-                  this process stood still 2 times, longest 1 s, last 5 min ago
-                  frames from the network were dropped: 35 tag
 
                 Changes, latest first
                   02:13:00  ring 1.2c of nodes 1, 2; left: 3; the token was lost
@@ -302,7 +308,7 @@ final class StatusPageTest {
                         explanation,
                         List.of(),
                         Set.of()),
-                new TrackerStatus(0, 0, 0, 0, 0, 0, 0, new TreeMap<>()),
+                new TrackerStatus(0, 0, 0, 0, 0, 0, 0, timesSlow),
                 drops,
                 0);
         final JournalPage journal = new JournalPage(
@@ -332,8 +338,9 @@ final class StatusPageTest {
                         clients,
                         nextStart,
                         Optional.empty(),
-                        List.of()),
-                NOW_MS,
+                        ofStates,
+                        sightings.note(view, groups, nowMs)),
+                nowMs,
                 ZONE);
     }
 
@@ -348,5 +355,65 @@ final class StatusPageTest {
                         "node 2 was lost or excluded 1 time; it returns when it and all members hear each other",
                         "node 3 was lost or excluded 7 times; it returns when it and all members hear each other, but"
                                 + " not within 30 s of the last time");
+    }
+
+    @Test
+    void shouldMarkAKeeperAlsoWhileItIsAbsentUntilItReturnsAsSomethingElse() {
+        groups.put(Keeping.KEEPERS, List.of(new GroupMember(THREE, 0)));
+        assertThat(StatusPage.of(quorate(ALL), ZONE, false))
+                .contains("keeper, up")
+                .doesNotContain("Groups", "Warnings");
+
+        groups.clear();
+        quorate(ALL);
+        nowMs += MINUTE_MS;
+        final StatusView without = quorate(NodeSet.of(ONE, TWO));
+        assertThat(without.nodes()).extracting(StatusView.Node::isKeeper).containsExactly(false, false, true);
+        assertThat(without.warnings()).singleElement().asString().startsWith("while the keeper on node 3 is absent");
+
+        assertThat(quorate(ALL).nodes().get(2).isKeeper()).isTrue();
+        nowMs += MINUTE_MS;
+        assertThat(quorate(ALL).nodes().get(2).isKeeper()).isFalse();
+    }
+
+    @Test
+    void shouldWarnOfASlowNodeWithTimeAndRemedyOnlyWhileThatMatters() {
+        timesSlow.put(THREE, 1L);
+        quorate(ALL);
+        nowMs += 5 * MINUTE_MS;
+        assertThat(quorate(ALL).warnings())
+                .containsExactly("node 3 has slowed the ring down 1 time, last at about 02:17:00; if it goes on, check"
+                        + " its load and its network");
+        assertThat(quorate(NodeSet.of(ONE, TWO)).warnings()).isEmpty();
+
+        nowMs += 60 * MINUTE_MS;
+        assertThat(quorate(ALL).warnings()).isEmpty();
+        timesSlow.put(THREE, 2L);
+        assertThat(quorate(ALL).warnings()).singleElement().asString().contains("2 times, last at about 03:22:00");
+    }
+
+    @Test
+    void shouldBeginWithAStuckQueueAndListTheStatesOfOtherNodes() {
+        ofStates.add(new StateType.Warning("queue exports has 340 ready jobs and no consumer", true));
+        groups.put("totemic.locks/totemic.leader/scheduler", List.of(new GroupMember(THREE, 0)));
+        groups.put("totemic.roles/import", List.of(new GroupMember(ONE, 0)));
+        budget = new BudgetUse(12 << 10, 64 << 20, Optional.empty(), 0, 0);
+
+        final StatusView view = quorate(ALL);
+
+        assertThat(view.level()).isEqualTo(StatusView.WARNING);
+        assertThat(StatusPage.of(view, ZONE, false)).doesNotContain("planning").startsWith("""
+                3 of 3 nodes are up and quorate
+
+                Warnings
+                  queue exports has 340 ready jobs and no consumer
+
+                Replicated state, 12 KiB of 64 MiB
+                  election scheduler  not open here; 1 member on node 3
+                """);
+    }
+
+    private StatusView quorate(final NodeSet members) {
+        return view(members, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
     }
 }

@@ -9,18 +9,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.embedded.EmbeddedNode;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.LockTable;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.memory.ClientBudget;
+import io.totemic.queue.DoNotRetryException;
+import io.totemic.queue.Schedule;
+import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
 import io.totemic.spi.NodeServices;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,11 +58,26 @@ final class StatePageTest {
             browser.await("#replicas", "map, durable", LIMIT_S);
             browser.await("#leaders", "node 1", LIMIT_S);
             browser.await("#roles", "euimportnode 1nobodyusimportnobody", LIMIT_S);
-            browser.await("#replicas", "importroles2: single 1, vacant 1", LIMIT_S);
-            browser.await("#replicas", "mailsqueue, durable1", LIMIT_S);
+            browser.await("#replicas", "importroles1 single, 1 vacant", LIMIT_S);
             browser.await("#queues", "mails01", LIMIT_S);
-            browser.await("#queues", "1 put, 0 done, 0 failed", LIMIT_S);
-            browser.await("#members", "planning of roles import", LIMIT_S);
+            browser.await("#queues [data-label=Put]", "1", LIMIT_S);
+            assertThat(browser.evaluate("document.querySelector('main').textContent")
+                            .asText())
+                    .containsOnlyOnce("mails")
+                    .doesNotContain("planning", "serves", "of 64 MiB");
+            node.queue("mails", String.class).put("again");
+            node.queue("mails", String.class).repeat("digest", "hello", Schedule.cron("0 6 * * *", ZoneOffset.UTC));
+            browser.await("#queues .rate", "+", LIMIT_S);
+            browser.await("#queues thead", "Next run", LIMIT_S);
+            final WorkQueue<String> broken = node.queue("broken", String.class);
+            broken.put("hello");
+            broken.consume(1, job -> {
+                throw new DoNotRetryException("no such address");
+            });
+            browser.await("#queues .note", "1 dead job; see totemic data jobs broken --dead", LIMIT_S);
+            // The group without a replica is all that a node has of an election that only other nodes have open.
+            node.totemic().joinBytes(Candidate.ELECTIONS.groupOf("scheduler"), events -> {}, Runnable::run, 0);
+            browser.await("#leaders", "schedulerknown only to node 1", LIMIT_S);
             browser.await("#locks", "<b>order 29", LIMIT_S);
             browser.await("[aria-label=Locks] button:not([hidden])", "Next page", LIMIT_S);
             browser.evaluate("document.querySelector('[aria-label=Locks] button:last-child').click()");
@@ -102,7 +122,7 @@ final class StatePageTest {
             node.totemic().joinBytes("notifications", events -> {}, Runnable::run, 0);
 
             browser.open("http://127.0.0.1:7749/");
-            browser.await("#replicas", "0 of 14 MiB", LIMIT_S);
+            browser.await("#replicas", "paymentsmap", LIMIT_S);
             browser.await("#leaders", "shop-1", LIMIT_S);
             browser.await("#locks", "order/4711defaultshop-1", LIMIT_S);
             browser.await("#members", "notifications", LIMIT_S);
@@ -118,6 +138,12 @@ final class StatePageTest {
             browser.await("#budget", "of 16 MiB, nearly full", LIMIT_S);
             browser.await("#warnings", "Clients of this node use", LIMIT_S);
             inspect(browser, "nearly-full");
+
+            // The window is narrow now, and shows only the exceptions until all are asked for.
+            final String shown = "document.getElementById('replicas').innerText";
+            assertThat(browser.evaluate(shown).asText()).contains("payments").doesNotContain("settings");
+            browser.evaluate("document.querySelector('[aria-label^=Replicated] .unfold').click()");
+            assertThat(browser.evaluate(shown).asText()).contains("payments", "settings");
         }
     }
 
