@@ -29,6 +29,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Turns the calls to one topic into those of the protocol. The node says only that the topic has grown, and subscribers
@@ -52,6 +53,10 @@ final class ClientTopic implements TopicStore {
         /** The place of the first event that this client has published since it subscribed; null if there is none. */
         private volatile Place firstOwn;
 
+        /** Completes when those calls are over. In a batch that is repeated, the read can be answered before them. */
+        private final AtomicReference<CompletableFuture<Void>> ownCalls =
+                new AtomicReference<>(CompletableFuture.completedFuture(null));
+
         private Start(final Query query) {
             this.query = query;
         }
@@ -70,8 +75,10 @@ final class ClientTopic implements TopicStore {
 
         private void onRead(final Page read, final Throwable failure) {
             if (failure == null) {
-                final boolean isOvertaken = firstOwn != null && firstOwn.compareTo(read.after()) <= 0;
-                page.complete(isOvertaken ? Page.startingAfter(Page.justBefore(firstOwn)) : read);
+                final var unused = ownCalls.get().thenRun(() -> {
+                    final boolean isOvertaken = firstOwn != null && firstOwn.compareTo(read.after()) <= 0;
+                    page.complete(isOvertaken ? Page.startingAfter(Page.justBefore(firstOwn)) : read);
+                });
             } else if (!isClosed()
                     && failure instanceof NotDoneException notDone
                     && notDone.reason() != Reason.REFUSED) {
@@ -106,16 +113,23 @@ final class ClientTopic implements TopicStore {
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
         final List<Start> earlier = List.copyOf(starts);
-        return calls.callBack(
+        final CompletableFuture<Void> over = new CompletableFuture<>();
+        earlier.forEach(start -> {
+            final var unused = start.ownCalls.updateAndGet(before -> CompletableFuture.allOf(before, over));
+        });
+        final CompletableFuture<Place> published = calls.call(
                 ordered,
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
+                calls.terms(),
                 (session, ms) -> new Call.Publish(
                         name, calls.mayCreate(), ms, session.idForWrites(), StoredEvent.textOf(key), value),
                 answer -> {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
                     return placeOf(answer);
                 });
+        final var unused = published.whenComplete((place, failure) -> over.complete(null));
+        return calls.callBack(published, place -> place);
     }
 
     @Override

@@ -34,7 +34,7 @@ public interface Coordinator extends AutoCloseable {
     <K, V> SharedMap<K, V> map(String name, Class<K> keys, Class<V> values);
 
     /**
-     * The durable topic of this name, which retains 16 MiB unless a node has opened it with other bounds. Later calls
+     * The durable topic of this name, which retains up to 16 MiB unless it was given other bounds. Later calls
      * return the same object, until it is closed.
      *
      * @throws IllegalArgumentException if it is open with another type

@@ -225,8 +225,10 @@ public final class StateBudget {
         final long otherSmallBytes = accounts.stream()
                 .filter(account -> !account.group().equals(group))
                 .map(Account::footprint)
-                .filter(size ->
-                        size.heapBytes() <= smallBytes && !size.whenFull().hasReserve())
+                // Topics that have given way have a share of their own, and would take all of the reserve.
+                .filter(size -> size.heapBytes() <= smallBytes
+                        && !size.whenFull().hasReserve()
+                        && !size.whenFull().givesWay())
                 .mapToLong(Footprint::heapBytes)
                 .sum();
         return Math.max(room, Shares.ofSmallState(limitBytes, otherSmallBytes));

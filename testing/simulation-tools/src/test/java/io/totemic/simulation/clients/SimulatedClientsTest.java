@@ -216,7 +216,7 @@ final class SimulatedClientsTest {
         start(given);
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
         final List<Answer> sessions =
-                await(gateway.call(Collections.nCopies(1_025, new Call.OpenSession(Call.VERSION))));
+                await(gateway.call(Collections.nCopies(2_049, new Call.OpenSession(Call.VERSION))));
         final String session = ((Answer.SessionOpened) sessions.get(0)).session();
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[1]));
 

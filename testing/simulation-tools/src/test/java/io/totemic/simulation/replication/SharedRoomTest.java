@@ -134,6 +134,19 @@ final class SharedRoomTest {
     }
 
     @SimulatedTest(seeds = 1)
+    void shouldLeaveTheReserveToSmallStatesBesideManyTopicsThatHaveGivenWay(final SimulatedCluster given) {
+        start(given);
+        for (int topic = 0; topic < 10; topic++) {
+            assertThat(publish("topic " + topic, 3)).isEmpty();
+        }
+        final SharedMap<Integer, String> large = client.map("stock", Integer.class, String.class);
+        assertThat(repeat(110, i -> large.put(i, VALUE))).contains("FULL");
+
+        assertThat(refusalOf(client.map("flags", String.class, String.class).put("key", "x".repeat(1_000))))
+                .isEmpty();
+    }
+
+    @SimulatedTest(seeds = 1)
     void shouldTrimFullTopicsOnlyWhenTheLastNodeIsUpgraded(final SimulatedCluster given) {
         start(given.act(new Action.Build(NodeId.of(3), OLDER)));
         assertThat(publish("a", 50)).isEmpty();
