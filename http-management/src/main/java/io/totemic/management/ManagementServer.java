@@ -65,6 +65,7 @@ public final class ManagementServer {
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final List<Port> ports = new CopyOnWriteArrayList<>();
     private volatile SocketLoop loop;
+    private volatile Optional<Gateway> gateway = Optional.empty();
     private volatile InetSocketAddress httpsAddress;
     private volatile Optional<TotemicNode> whole = Optional.empty();
     private volatile Optional<Gateway.Keeping> keeping = Optional.empty();
@@ -217,7 +218,8 @@ public final class ManagementServer {
         engines.map(tls -> tls.watch(system, node.journal().host())).ifPresent(looks -> end.thenRun(looks::cancel));
         final ClientBudget budget = node.journal().host().clients();
         final Occupancy occupancy = new Occupancy(budget, connectionsMax(), System::nanoTime);
-        final ClientRoutes clients = new ClientRoutes(system, gateway(occupancy), settings.access(), budget);
+        gateway = gatewayOf(occupancy);
+        final ClientRoutes clients = new ClientRoutes(system, gateway, settings.access(), budget);
         end.thenRun(clients::close);
         final Function<HttpRequest, CompletionStage<HttpResponse>> others =
                 routes.routes().handler(system);
@@ -254,7 +256,7 @@ public final class ManagementServer {
                 .withFallback(config));
     }
 
-    private Optional<Gateway> gateway(final Occupancy occupancy) {
+    private Optional<Gateway> gatewayOf(final Occupancy occupancy) {
         if (settings.access().clientTokenFile().isEmpty()) {
             return Optional.empty();
         }
@@ -289,6 +291,13 @@ public final class ManagementServer {
     /** The bound address of HTTPS; empty without HTTPS, and until the start is complete. */
     public Optional<InetSocketAddress> httpsAddress() {
         return Optional.ofNullable(httpsAddress);
+    }
+
+    /** Lets a crowd of clients move to other nodes a few at a time. Call this before the node leaves. */
+    @InternalApi
+    public CompletionStage<Void> dismissClients() {
+        return gateway.map(Gateway::dismissClients)
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     /** Stops listening, and gives running requests one second to finish. Has no effect if the server does not run. */

@@ -17,6 +17,7 @@ import io.totemic.daemon.keys.RekeyFiles;
 import io.totemic.daemon.keys.RekeyRequestWatcher;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.gateway.Gateway;
 import io.totemic.keeper.Keeper;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
@@ -48,17 +49,17 @@ public final class RunningNode {
     private final ActorSystem<Void> system;
     private final Totemic totemic;
     private final InetSocketAddress httpAddress;
-    private final Optional<InetSocketAddress> httpsAddress;
+    private final ManagementServer server;
 
     private RunningNode(
             final ActorSystem<Void> system,
             final Totemic totemic,
             final InetSocketAddress httpAddress,
-            final Optional<InetSocketAddress> httpsAddress) {
+            final ManagementServer server) {
         this.system = system;
         this.totemic = totemic;
         this.httpAddress = httpAddress;
-        this.httpsAddress = httpsAddress;
+        this.server = server;
     }
 
     /**
@@ -143,7 +144,7 @@ public final class RunningNode {
                 desk.close();
                 return CompletableFuture.completedFuture(Done.getInstance());
             });
-            return new RunningNode(system, totemic, httpAddress, server.httpsAddress());
+            return new RunningNode(system, totemic, httpAddress, server);
         } catch (final Exception failure) {
             if (failure instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
@@ -177,7 +178,7 @@ public final class RunningNode {
 
     /** The same for HTTPS, if it is served. */
     Optional<String> httpsUrl() {
-        return httpsAddress.map(address -> "https://" + authorityOf(address));
+        return server.httpsAddress().map(address -> "https://" + authorityOf(address));
     }
 
     private static String authorityOf(final InetSocketAddress address) {
@@ -211,8 +212,18 @@ public final class RunningNode {
         }
     }
 
-    /** Leaves the ring and stops everything. Waits ten seconds beyond a hand-over at most. May be repeated. */
+    /**
+     * Lets a crowd of clients move away, then leaves the ring and stops everything. Waits ten seconds beyond that and a
+     * hand-over at most. May be repeated.
+     */
     public void stop() {
+        try {
+            completed(server.dismissClients(), Gateway.DISMISSED_WITHIN.toSeconds() + 1);
+        } catch (final InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        } catch (final ExecutionException | TimeoutException unfinished) {
+            system.log().warn("The node leaves although many of its clients have not moved yet");
+        }
         stop(system);
     }
 

@@ -56,6 +56,9 @@ final class ClientSession {
     /** Empty if the session ends with this node. */
     final Optional<Visits> visits;
 
+    /** Whether the client is asked to move, because the node is going to leave. */
+    boolean isDismissed;
+
     private final Duration timeout;
     private final Watches allWatches;
     private final Map<Long, SessionLock> locks = new LinkedHashMap<>();

@@ -12,6 +12,7 @@ import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.WireJson;
 import io.totemic.map.Reason;
 import io.totemic.spi.StateTypes;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ public final class Gateway implements AutoCloseable {
     public static final WireJson CALLS = new WireJson(
             StateTypes.ALL.stream().flatMap(type -> type.calls().stream()).toList());
 
+    /** How long {@link #dismissClients} takes on a healthy node, at most. */
+    public static final Duration DISMISSED_WITHIN = Duration.ofSeconds(20);
+
     private static final int PENDING_CALLS_MAX = 8_192;
 
     /** Opens the state of a group on a keeper, or says why it does not. */
@@ -45,6 +49,7 @@ public final class Gateway implements AutoCloseable {
     private final ActorRef<GatewaySignal> actor;
     private final Map<Long, List<CompletableFuture<Answer>>> pending = new LinkedHashMap<>();
     private final AtomicLong lastBatch = new AtomicLong();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private int pendingCalls;
     private boolean hasStopped;
 
@@ -132,7 +137,17 @@ public final class Gateway implements AutoCloseable {
             hasStopped = true;
             left = pending.values().stream().flatMap(List::stream).toList();
         }
+        stopped.complete(null);
         left.forEach(answer -> answer.complete(new Answer.NotDone(Reason.UNKNOWN, "the node has ended")));
+    }
+
+    /**
+     * Admits no further client, and asks the present ones to move a few at a time. Completes when the node may leave.
+     */
+    public CompletionStage<Void> dismissClients() {
+        final CompletableFuture<Void> over = new CompletableFuture<>();
+        actor.tell(new GatewaySignal.Dismiss(over));
+        return over.applyToEither(stopped, done -> done);
     }
 
     /** Asks all clients to move. The gateway stops when their sessions are closed or have run out. */

@@ -81,6 +81,10 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private Set<String> unservedGroups = Set.of();
     private final Runnable hideSessions;
     private volatile List<HostedSessions.Session> shown = List.of();
+
+    /** Null until the node is going to leave. */
+    private Dismissal dismissal;
+
     private long ticks;
     private boolean isLeaving;
     private long leavingSinceNs;
@@ -155,6 +159,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             sessions.all().stream()
                     .filter(session -> session.key() == revoke.key())
                     .forEach(ClientSession::revoke);
+        } else if (message instanceof GatewaySignal.Dismiss dismiss) {
+            dismissal = new Dismissal(sessions.all().size(), dismiss.over(), clock.nowNs());
+            dismissSome();
         } else if (message instanceof GatewaySignal.Tick) {
             onTick(clock.nowNs());
         } else if (message instanceof GatewaySignal.Leaving || message instanceof GatewaySignal.Close) {
@@ -186,6 +193,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     .map(session -> session.view(node.self(), nowNs))
                     .toList();
         }
+        if (dismissal != null) {
+            dismissSome();
+        }
         opening.removeIf(this::tryToMake);
         watches.onTick(NodeServices.of(node).openStates().openings());
         running.onTick(nowNs);
@@ -208,6 +218,20 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         states.closeUnused(table -> sessions.all().stream().anyMatch(session -> session.uses(table)), nowNs);
     }
 
+    /** The clients of a node without quorum leave by themselves, and those of the only node have nowhere to go. */
+    private void dismissSome() {
+        final List<ClientSession> remaining = !isServing() || isAlone()
+                ? List.of()
+                : sessions.all().stream().filter(session -> !session.isDismissed).toList();
+        remaining.stream()
+                .limit(dismissal.take(remaining.size(), clock.nowNs()))
+                .forEach(session -> session.isDismissed = true);
+    }
+
+    private boolean isAlone() {
+        return NodeServices.of(node).primaryRule().votes().size() == 1;
+    }
+
     private boolean isServing() {
         return lease.getNow(null) != null && lease.join().isHeld();
     }
@@ -217,7 +241,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private void review(final ClientSession session) {
-        final boolean mustMove = session.reviewVisits() || isLeaving;
+        final boolean mustMove = session.reviewVisits() || isLeaving || session.isDismissed;
         // A client whose replica is blocked here would wait for ever. That of a lasting session finds a better node
         // itself.
         final boolean isBlocked = session.visits.isEmpty()
@@ -303,15 +327,19 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && write.session() != null
                 && sessions.find(write.session()).hasUntoldLoss()) {
             question.refuse(Refusal.LOCK_LOST, LockScope.LOST);
+        } else if (dismissal != null && seeksAdmission(call)) {
+            question.refuse(Refusal.NODE_LEAVING, "the node is leaving");
         } else if (isNewWork && (isLeaving || !isServing())) {
             refuseNewWork(question);
-        } else if (call instanceof Call.Acquire
-                && !expectsClients
-                && NodeServices.of(node).primaryRule().votes().size() == 1) {
+        } else if (call instanceof Call.Acquire && !expectsClients && isAlone()) {
             question.refuse(
                     Refusal.CLIENTS_NOT_EXPECTED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
         }
+    }
+
+    private static boolean seeksAdmission(final Call call) {
+        return call instanceof Call.OpenSession || call instanceof Call.CheckStates || call instanceof Call.ResumeSession;
     }
 
     private void refuseNewWork(final Question question) {

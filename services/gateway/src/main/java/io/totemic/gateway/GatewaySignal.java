@@ -6,6 +6,7 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.StateName;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** The messages of the gateway's actor. */
 sealed interface GatewaySignal {
@@ -19,6 +20,9 @@ sealed interface GatewaySignal {
     record Revoke(long key) implements GatewaySignal {}
 
     record Tick() implements GatewaySignal {}
+
+    /** The node is going to leave, once its clients have had time to move. */
+    record Dismiss(CompletableFuture<Void> over) implements GatewaySignal {}
 
     record Leaving() implements GatewaySignal {}
 

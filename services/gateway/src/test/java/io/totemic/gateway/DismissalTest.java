@@ -1,0 +1,47 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+final class DismissalTest {
+    private static final long TICK_NS = 50_000_000;
+
+    /** The clients that are sent away in each second. */
+    private static List<Integer> wavesOf(final int clients) {
+        final Dismissal dismissal = new Dismissal(clients, new CompletableFuture<>(), 0);
+        final List<Integer> waves = new ArrayList<>();
+        int remaining = clients;
+        for (long tick = 0; !dismissal.over.isDone(); tick++) {
+            final int taken = dismissal.take(remaining, tick * TICK_NS);
+            remaining -= taken;
+            if (tick % 20 == 0) {
+                waves.add(0);
+            }
+            waves.set(waves.size() - 1, waves.get(waves.size() - 1) + taken);
+        }
+        return waves;
+    }
+
+    @Test
+    void shouldNotDelayANodeWithFewClients() {
+        assertThat(wavesOf(Dismissal.AT_ONCE_MAX)).containsExactly(0);
+    }
+
+    @Test
+    void shouldSpreadTheMovesOfACrowd() {
+        assertThat(wavesOf(300)).hasSize(11).allMatch(moves -> moves <= 25);
+    }
+
+    @Test
+    void shouldEndInTimeWithTheLargestCrowd() {
+        assertThat(wavesOf(2_048)).hasSize((int) Gateway.DISMISSED_WITHIN.toSeconds());
+    }
+}
