@@ -74,6 +74,10 @@ final class HttpConnection implements AutoCloseable {
         }
     }
 
+    boolean hasRestedFor(final Duration time) {
+        return System.nanoTime() - usedAtNs >= time.toNanos();
+    }
+
     /** The node that has last taken a request which was meant for it alone; 0 for none. */
     long reached() {
         return reached;

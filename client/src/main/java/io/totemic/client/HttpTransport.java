@@ -4,7 +4,6 @@
  */
 package io.totemic.client;
 
-import io.totemic.async.DaemonThreads;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.HttpReply;
 import io.totemic.client.wire.Limits;
@@ -26,10 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -53,6 +49,7 @@ final class HttpTransport extends RealTimeTransport {
     /** A balancer may pass a connection to a host that has failed, although the client's own node is well. */
     private static final Duration CONNECTED_WITHIN = Duration.ofSeconds(1);
 
+    private static final Duration KEPT_OPEN_EVERY = Duration.ofSeconds(20);
     private static final long HANDSHAKE_MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long LOOKS_APART_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -192,7 +189,7 @@ final class HttpTransport extends RealTimeTransport {
         @Override
         public Runnable send(final List<Call> calls, final Consumer<Response> onResponse) {
             final Sending sending = new Sending(calls, node != 0);
-            senders.execute(() -> onResponse.accept(exchange(this, calls, sending)));
+            senders.send(() -> exchange(this, calls, sending), onResponse);
             return sending::abort;
         }
 
@@ -305,10 +302,23 @@ final class HttpTransport extends RealTimeTransport {
             if (isMisdirected && !server.isBalancedByRequest) {
                 server.keepSpare(address, connection);
             } else if (sending.isUrgent) {
-                reserve(connection);
+                reserve(inTurnWithIdle(connection));
             } else {
                 keep(connection);
             }
+        }
+
+        /**
+         * Heartbeats take turns on two connections, so that neither is closed as idle. Otherwise one change of an entry
+         * that all clients watch would cost the node a handshake for each.
+         */
+        private HttpConnection inTurnWithIdle(final HttpConnection used) {
+            final HttpConnection other = idle.peekFirst();
+            if (other == null || !other.hasRestedFor(KEPT_OPEN_EVERY) || !idle.remove(other)) {
+                return used;
+            }
+            keep(used);
+            return other;
         }
 
         private void reserve(final HttpConnection connection) {
@@ -356,15 +366,7 @@ final class HttpTransport extends RealTimeTransport {
 
     private final Supplier<String> token;
 
-    /** One thread for each batch under way.  */
-    private final ExecutorService senders = new ThreadPoolExecutor(
-            0,
-            Integer.MAX_VALUE,
-            IDLE_S,
-            TimeUnit.SECONDS,
-            new SynchronousQueue<>(),
-            new DaemonThreads("totemic-client-sender"));
-
+    private final Senders senders = new Senders(IDLE_S);
     private volatile boolean isClosed;
 
     HttpTransport(

@@ -10,8 +10,10 @@ import io.totemic.client.wire.StateName;
 import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.Transport.Response;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -21,7 +23,8 @@ import java.util.function.ObjLongConsumer;
  *
  * <pre>
  * state      event                                          next state  effect
- * placed     heartbeat overdue or failed, node not serving  searching   ask the other nodes
+ * placed     heartbeat overdue or failed                    searching   ask the other nodes
+ * placed     node not serving for longer than a new ring    searching   ask the other nodes
  * placed     a state has lost the session                   resuming    resume on the same node
  * placed     the scout has found a better node              resuming    resume there
  * searching  heartbeat answered                             placed
@@ -40,10 +43,20 @@ final class LastingHeartbeats implements Heartbeats {
     /** No other node could take over earlier, and the clients of a busy node must not all search at once. */
     private static final Duration OVERDUE_MIN = Duration.ofSeconds(1);
 
+    private static final Duration SILENCES_APART = Duration.ofSeconds(15);
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(4);
 
     /** How long a node that still answers has for the calls that it had when the client moved. */
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
+
+    /**
+     * A change of the ring keeps all nodes from serving for a moment, so a search would only cost them a handshake for
+     * each client. A client waits this part of its timeout, at most {@link #RING_CHANGE_MAX}, and up to half as long
+     * again.
+     */
+    private static final int RING_CHANGES_IN_TIMEOUT = 10;
+
+    private static final Duration RING_CHANGE_MAX = Duration.ofSeconds(1);
 
     private final Loop loop;
     private final Attachment attachment;
@@ -56,6 +69,15 @@ final class LastingHeartbeats implements Heartbeats {
     private Search search;
     private Runnable cancelOverdue = () -> {};
     private Runnable cancelExpiry = () -> {};
+
+    /** When to search, while the node answers that it does not serve. */
+    private OptionalLong searchDueNs = OptionalLong.empty();
+
+
+    /** The searches for a silent node that have followed each other closely, and when the last one began. */
+    private int silences;
+
+    private long silentAtNs;
     private long contactNs;
     private long roundTripNs;
     private long turn;
@@ -87,7 +109,7 @@ final class LastingHeartbeats implements Heartbeats {
     @Override
     public void onHindered(final StateName state) {
         if (search == null && attachment.isServing()) {
-            scout.onHindered(List.of(state));
+            scout.onCallHindered(state);
         }
     }
 
@@ -121,8 +143,9 @@ final class LastingHeartbeats implements Heartbeats {
         // A slow network must not look like a failed node.
         final long overdueNs =
                 Math.min(Math.max(OVERDUE_MIN.toNanos(), 2 * roundTripNs), ANSWERED_WITHIN.toNanos() / 2);
-        cancelOverdue = loop.after(wait.plusNanos(overdueNs), () -> search("it does not answer", true));
-        exchange = new Exchange(loop, line, List.of(call), wait.plus(ANSWERED_WITHIN), response -> {
+        final Duration patience = wait.plusNanos(overduePlusNs());
+        cancelOverdue = loop.after(patience.plusNanos(overdueNs), this::onOverdue);
+        exchange = new Exchange(loop, line, List.of(call), patience.plus(ANSWERED_WITHIN), response -> {
             if (turn == own) {
                 cancelOverdue.run();
                 if (response instanceof Transport.Answered) {
@@ -131,6 +154,23 @@ final class LastingHeartbeats implements Heartbeats {
                 onResponse.accept(response, sentNs);
             }
         });
+    }
+
+    /**
+     * If one node after another is late, all are probably overloaded, and each move would add handshakes to that. So
+     * the client waits longer each time, up to a third of its timeout more.
+     */
+    private long overduePlusNs() {
+        silences = loop.nowNs() - silentAtNs > SILENCES_APART.toNanos() ? 0 : silences;
+        return Math.min(session.timeout.toNanos() / 3, Math.max(0, silences - 1) * OVERDUE_MIN.toNanos());
+    }
+
+    private void onOverdue() {
+        if (search == null) {
+            silences++;
+            silentAtNs = loop.nowNs();
+        }
+        search("it does not answer", true);
     }
 
     private void beat(final boolean mayWait) {
@@ -159,18 +199,37 @@ final class LastingHeartbeats implements Heartbeats {
             // The answer may have waited for the end of a pause.
             contactNs = sentNs + Math.min(loop.nowNs() - sentNs, wait.toNanos());
             endSearch();
+            searchDueNs = OptionalLong.empty();
             attachment.setServing(true);
             beat(true);
             scout.onHindered(Objects.requireNonNullElse(status.unserved(), List.of()));
         } else {
             attachment.onClusterFault();
-            onTrouble("the node has no quorum", false);
+            onNotServing();
         }
         attachment.onStatus(status, sentNs);
         if (status.lost() != null && session.equals(attachment.session())) {
             status.lost().forEach(attachment::onLost);
             resume(new Search.Found(session.server, session.line), "");
         }
+    }
+
+    private void onNotServing() {
+        final String why = "the node has no quorum";
+        if (searchDueNs.isEmpty()) {
+            final Duration patience =
+                    Collections.min(List.of(RING_CHANGE_MAX, session.timeout.dividedBy(RING_CHANGES_IN_TIMEOUT)));
+            searchDueNs = OptionalLong.of(loop.nowNs()
+                    + patience.plus(loop.transport.jitter(patience.dividedBy(2))).toNanos());
+        }
+        if (search != null || loop.nowNs() - searchDueNs.getAsLong() >= 0) {
+            onTrouble(why, false);
+            return;
+        }
+        attachment.setServing(false);
+        attachment.onObstacle(session.server, why);
+        scout.pause();
+        cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
     }
 
     private void onEnded(final Answer.SessionEnded ended) {
@@ -245,6 +304,7 @@ final class LastingHeartbeats implements Heartbeats {
             session.line.abandon();
         }
         endSearch();
+        searchDueNs = OptionalLong.empty();
         session.onPlaced(at.server(), at.line(), opened);
         scout.onPlaced();
         // Only a heartbeat counts as contact. Otherwise a slow client could keep its locks by moving for ever.

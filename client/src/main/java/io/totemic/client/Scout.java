@@ -58,6 +58,10 @@ final class Scout {
     private final long homeNode;
 
     private final Set<StateName> hindered = new LinkedHashSet<>();
+
+    /** Those of them for which a call has been refused, or is still waiting. */
+    private final Set<StateName> awaited = new LinkedHashSet<>();
+
     private Runnable cancelLook = () -> {};
     private Runnable cancelHome = () -> {};
 
@@ -89,6 +93,7 @@ final class Scout {
         turn++;
         isLooking = false;
         hindered.clear();
+        awaited.clear();
         lookDueNs = OptionalLong.empty();
         cancelLook.run();
     }
@@ -98,7 +103,23 @@ final class Scout {
         cancelHome.run();
     }
 
+    /** A call to this state was refused for the moment, or is not answered. */
+    void onCallHindered(final StateName state) {
+        awaited.add(state);
+        planLook(List.of(state));
+    }
+
+    /** A heartbeat has named all states that the node does not serve. Those that it serves again need no look. */
     void onHindered(final List<StateName> states) {
+        hindered.removeIf(state -> !awaited.contains(state) && !states.contains(state));
+        if (hindered.isEmpty()) {
+            lookDueNs = OptionalLong.empty();
+            cancelLook.run();
+        }
+        planLook(states);
+    }
+
+    private void planLook(final List<StateName> states) {
         hindered.addAll(states);
         for (final StateName state : states) {
             final long dueNs = loop.nowNs() + patienceWith(state).toNanos();
@@ -129,6 +150,7 @@ final class Scout {
                 .limit(Limits.STATES_IN_SESSION_MAX)
                 .toList();
         hindered.clear();
+        awaited.clear();
         ask(session.line, states, here -> {
             final Set<StateName> lacking = here.map(Scout::lackingOn).orElse(Set.of());
             if (lacking.isEmpty()) {

@@ -60,4 +60,14 @@ final class ScoutTest {
 
         assertThat(looksFor(StateName.LOCKS)).isGreaterThan(before);
     }
+
+    @Test
+    void shouldNotLookForAStateThatItsNodeServesAgain() {
+        scout.onHindered(List.of(StateName.LOCKS));
+        node.runFor(Duration.ofMillis(500));
+        scout.onHindered(List.of());
+        node.runFor(Duration.ofSeconds(5));
+
+        assertThat(node.received(Call.CheckStates.class)).isEmpty();
+    }
 }

@@ -22,16 +22,21 @@ public abstract class RealTimeTransport implements Transport {
     private static final int CALLBACK_THREADS = 32;
     private static final int CALLBACK_THREADS_MAX = 256;
 
-    private final ScheduledThreadPoolExecutor timers =
-            new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-client-timer"));
+    /** Nearly all timers are cancelled long before they are due, so one thread for all clients seldom wakes. */
+    private static final ScheduledThreadPoolExecutor TIMERS = newTimers();
 
     private final Executor callbacks;
 
     protected RealTimeTransport() {
+        callbacks = callbackPool(Thread.currentThread().getContextClassLoader());
+    }
+
+    private static ScheduledThreadPoolExecutor newTimers() {
+        final var timers = new ScheduledThreadPoolExecutor(1, new DaemonThreads("totemic-client-timer"));
         timers.setRemoveOnCancelPolicy(true);
         timers.setKeepAliveTime(IDLE_S, TimeUnit.SECONDS);
         timers.allowCoreThreadTimeOut(true);
-        callbacks = callbackPool(Thread.currentThread().getContextClassLoader());
+        return timers;
     }
 
     /** This kind of pool adds a thread when a callback waits for another future. */
@@ -62,7 +67,7 @@ public abstract class RealTimeTransport implements Transport {
 
     @Override
     public final Runnable schedule(final long delayNs, final Runnable task) {
-        final Future<?> timer = timers.schedule(task, delayNs, TimeUnit.NANOSECONDS);
+        final Future<?> timer = TIMERS.schedule(task, delayNs, TimeUnit.NANOSECONDS);
         return () -> timer.cancel(false);
     }
 

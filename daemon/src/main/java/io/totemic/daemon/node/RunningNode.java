@@ -218,7 +218,7 @@ public final class RunningNode {
      */
     public void stop() {
         try {
-            completed(server.dismissClients(), Gateway.DISMISSED_WITHIN.toSeconds() + 1);
+            completed(server.dismissClients(), Gateway.DISMISSED_WITHIN.toSeconds() + 2);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (final ExecutionException | TimeoutException unfinished) {

@@ -36,7 +36,7 @@ public final class Gateway implements AutoCloseable {
             StateTypes.ALL.stream().flatMap(type -> type.calls().stream()).toList());
 
     /** How long {@link #dismissClients} takes on a healthy node, at most. */
-    public static final Duration DISMISSED_WITHIN = Duration.ofSeconds(20);
+    public static final Duration DISMISSED_WITHIN = Duration.ofSeconds(35);
 
     private static final int PENDING_CALLS_MAX = 8_192;
 

@@ -220,7 +220,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     /** The clients of a node without quorum leave by themselves, and those of the only node have nowhere to go. */
     private void dismissSome() {
-        final List<ClientSession> remaining = !isServing() || isAlone()
+        if (isAlone()) {
+            dismissal.over.complete(null);
+            return;
+        }
+        final List<ClientSession> remaining = !isServing()
                 ? List.of()
                 : sessions.all().stream().filter(session -> !session.isDismissed).toList();
         remaining.stream()

@@ -37,11 +37,11 @@ final class DismissalTest {
 
     @Test
     void shouldSpreadTheMovesOfACrowd() {
-        assertThat(wavesOf(300)).hasSize(11).allMatch(moves -> moves <= 25);
+        assertThat(wavesOf(300)).hasSize(26).allMatch(moves -> moves <= 13);
     }
 
     @Test
     void shouldEndInTimeWithTheLargestCrowd() {
-        assertThat(wavesOf(2_048)).hasSize((int) Gateway.DISMISSED_WITHIN.toSeconds());
+        assertThat(wavesOf(2_048)).hasSizeBetween(35, 36);
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 public final class CrowdScenario extends Scenario {
     private static final int PERIODS = 5;
     private static final double GROWTH_MAX_MIB = 8;
-    private static final int STOP_LIMIT_S = 45;
+    private static final int STOP_LIMIT_S = 60;
     private static final int ARRIVED_WITHIN_S = 600;
 
     /** Keepers and clients share the machine, so a keeper starts again only when its clients have moved. */
