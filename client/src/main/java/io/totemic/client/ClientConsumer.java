@@ -35,8 +35,14 @@ final class ClientConsumer {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(30);
 
-    /** A consumer that has just had news waits so long for more, before it leaves the waiting to the heartbeats. */
+    /** A consumer is busy if it gets news this often. */
+    private static final Duration BUSY_WITHIN = Duration.ofSeconds(1);
+
+    /** A busy consumer waits so long for more, before it leaves the waiting to the heartbeats. */
     private static final Duration RESTS_AFTER = Duration.ofMillis(250);
+
+    /** Any other asks again only after this time, so that the end of a short job needs no further connection. */
+    private static final Duration ASKS_AGAIN_AFTER = Duration.ofMillis(50);
 
     final CompletableFuture<Void> over = new CompletableFuture<>();
 
@@ -155,6 +161,8 @@ final class ClientConsumer {
         /** Whether a heartbeat has told of news since the last call for news was sent. */
         private boolean isWoken;
 
+        private boolean isBusy;
+        private long newsAtNs = loop.nowNs() - BUSY_WITHIN.toNanos();
         private long takings;
         private long after;
         private int running;
@@ -251,7 +259,10 @@ final class ClientConsumer {
             if (!isConnected) {
                 return 0L;
             }
-            return session.letsConsumersRest() ? RESTS_AFTER.toMillis() : null;
+            if (!session.letsConsumersRest()) {
+                return null;
+            }
+            return isBusy ? RESTS_AFTER.toMillis() : 0;
         }
 
         /** The node holds the answer back until it has news. */
@@ -289,6 +300,9 @@ final class ClientConsumer {
             isConnected = answer != null;
             if (answer instanceof Answer.Jobs news) {
                 isResting = session.letsConsumersRest() && !isWoken && news.last() == after;
+                if (news.last() != after) {
+                    onNews();
+                }
                 after = news.last();
                 // An old offer may have overtaken the last one.
                 offered = news.slots();
@@ -302,12 +316,24 @@ final class ClientConsumer {
             } else if (answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.REFUSED) {
                 onRefused(notDone.explanation());
             } else {
-                endTaking = loop.after(Attachment.PAUSE, () -> {
-                    endTaking = null;
-                    take();
-                });
+                takeAfter(Attachment.PAUSE);
             }
             review();
+        }
+
+        private void onNews() {
+            isBusy = loop.nowNs() - newsAtNs < BUSY_WITHIN.toNanos();
+            newsAtNs = loop.nowNs();
+            if (!isBusy && session.letsConsumersRest()) {
+                takeAfter(ASKS_AGAIN_AFTER);
+            }
+        }
+
+        private void takeAfter(final Duration pause) {
+            endTaking = loop.after(pause, () -> {
+                endTaking = null;
+                take();
+            });
         }
 
         private void start(final Answer.ClaimedJob job) {
