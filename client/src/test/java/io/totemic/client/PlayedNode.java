@@ -112,8 +112,8 @@ final class PlayedNode implements Transport {
     }
 
     private Answer answer(final Call call) {
-        if (call instanceof Call.Heartbeat) {
-            heartbeat = (Call.Heartbeat) call;
+        if (call instanceof Call.Heartbeat beat) {
+            heartbeat = beat;
             return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null, due);
         }
         received.add(call);

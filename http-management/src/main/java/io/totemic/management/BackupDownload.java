@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import io.totemic.replicated.engine.BackupWriter;
 import io.totemic.replicated.engine.Backups;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class BackupDownload {
     private static String leftOut(final BackupWriter writer) {
         final String text = Backups.summaryOf(writer.leftOut());
         return URLEncoder.encode(
-                text.length() > LEFT_OUT_CHARACTERS_MAX ? text.substring(0, LEFT_OUT_CHARACTERS_MAX) + "..." : text,
+                text.length() > LEFT_OUT_CHARACTERS_MAX ? Shown.beginning(text, LEFT_OUT_CHARACTERS_MAX) + "..." : text,
                 StandardCharsets.UTF_8);
     }
 }

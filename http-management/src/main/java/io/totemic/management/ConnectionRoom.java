@@ -5,7 +5,9 @@
 package io.totemic.management;
 
 import io.totemic.memory.ClientBudget;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 
 /** What one connection takes of the {@link Occupancy} of its server. Safe from any thread. */
@@ -33,7 +35,7 @@ final class ConnectionRoom implements AutoCloseable {
     boolean hasShownToken;
 
     private final Occupancy occupancy;
-    private final AtomicLongArray bytesByPart = new AtomicLongArray(Part.values().length);
+    private final Map<Part, Long> bytesByPart = Collections.synchronizedMap(new EnumMap<>(Part.class));
 
     ConnectionRoom(final Occupancy occupancy, final ClientBudget.Account account, final Runnable cutOff) {
         this.occupancy = occupancy;
@@ -43,10 +45,10 @@ final class ConnectionRoom implements AutoCloseable {
 
     /** Whether this part may hold so many bytes from now on. Other connections may have to give way for that. */
     boolean tryToHold(final Part part, final long bytes) {
-        final long more = bytes - bytesByPart.get(part.ordinal());
+        final long more = bytes - bytesByPart.getOrDefault(part, 0L);
         final boolean hasRoom = more == 0 || occupancy.tryToTake(this, more);
         if (hasRoom) {
-            bytesByPart.set(part.ordinal(), bytes);
+            bytesByPart.put(part, bytes);
         }
         return hasRoom;
     }

@@ -13,6 +13,7 @@ import io.totemic.management.Paging.PageView;
 import io.totemic.memory.StateUse;
 import io.totemic.payload.PayloadJson;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.queue.QueueStore;
 import io.totemic.replicated.StateKind;
 import io.totemic.roles.RolesType;
@@ -273,7 +274,7 @@ final class StateLists {
     private String textOf(final Supplier<?> decoder) {
         try {
             final String text = render(decoder.get());
-            return text.length() > TEXT_MAX_CHARACTERS ? text.substring(0, TEXT_MAX_CHARACTERS) + "..." : text;
+            return text.length() > TEXT_MAX_CHARACTERS ? Shown.beginning(text, TEXT_MAX_CHARACTERS) + "..." : text;
         } catch (final RuntimeException e) {
             return "(unreadable: " + e + ")";
         }

@@ -15,8 +15,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CallHeadTest {
-    private static final String USUAL = "POST /client/batch?raw=true HTTP/1.1\r\nHost: k1:7627\r\n"
-            + "AUTHORIZATION:  Bearer abc \r\nContent-Length: 12\r\n\r\n";
+    private static final String USUAL = String.join(
+            "\r\n",
+            "POST /client/batch?raw=true HTTP/1.1",
+            "Host: k1:7627",
+            "AUTHORIZATION:  Bearer abc ",
+            "Content-Length: 12",
+            "",
+            "");
 
     private static CallHead of(final String text) {
         return CallHead.of(ByteString.fromString(text, StandardCharsets.ISO_8859_1));

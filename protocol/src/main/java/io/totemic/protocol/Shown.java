@@ -29,6 +29,14 @@ public final class Shown {
         return replaced(text, character -> "?");
     }
 
+    /** The first {@code chars} of a text, or one less if that would cut a character in two. */
+    public static String beginning(final String text, final int chars) {
+        if (text.length() <= chars) {
+            return text;
+        }
+        return text.substring(0, chars > 0 && Character.isHighSurrogate(text.charAt(chars - 1)) ? chars - 1 : chars);
+    }
+
     /** As one word of a shell command, which gives the program exactly this text. */
     public static String word(final Object argument) {
         final String text = argument.toString();

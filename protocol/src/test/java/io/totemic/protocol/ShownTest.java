@@ -72,4 +72,10 @@ final class ShownTest {
     void shouldWriteAddressesAsOtherProgramsDo(final String literal, final String shown) throws UnknownHostException {
         assertThat(Shown.address(InetAddress.getAllByName(literal)[0])).isEqualTo(shown);
     }
+
+    @Test
+    void shouldCutATextBetweenCharacters() {
+        assertThat(Shown.beginning("a\uD83D\uDE00b", 2)).isEqualTo("a");
+        assertThat(Shown.beginning("a\uD83D\uDE00b", 3)).isEqualTo("a\uD83D\uDE00");
+    }
 }

@@ -226,6 +226,6 @@ public final class StatusPage {
 
     private static String clipped(final String value, final int width) {
         final String shown = Shown.text(value);
-        return shown.length() <= width ? shown : shown.substring(0, width - 1) + "…";
+        return shown.length() <= width ? shown : Shown.beginning(shown, width - 1) + "…";
     }
 }

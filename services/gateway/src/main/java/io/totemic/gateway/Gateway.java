@@ -147,7 +147,7 @@ public final class Gateway implements AutoCloseable {
     public CompletionStage<Void> dismissClients() {
         final CompletableFuture<Void> over = new CompletableFuture<>();
         actor.tell(new GatewaySignal.Dismiss(over));
-        return over.applyToEither(stopped, done -> done);
+        return over.applyToEither(stopped, done -> null);
     }
 
     /** Asks all clients to move. The gateway stops when their sessions are closed or have run out. */
