@@ -73,7 +73,6 @@ final class LastingHeartbeats implements Heartbeats {
     /** When to search, while the node answers that it does not serve. */
     private OptionalLong searchDueNs = OptionalLong.empty();
 
-
     /** The searches for a silent node that have followed each other closely, and when the last one began. */
     private int silences;
 
@@ -220,7 +219,8 @@ final class LastingHeartbeats implements Heartbeats {
             final Duration patience =
                     Collections.min(List.of(RING_CHANGE_MAX, session.timeout.dividedBy(RING_CHANGES_IN_TIMEOUT)));
             searchDueNs = OptionalLong.of(loop.nowNs()
-                    + patience.plus(loop.transport.jitter(patience.dividedBy(2))).toNanos());
+                    + patience.plus(loop.transport.jitter(patience.dividedBy(2)))
+                            .toNanos());
         }
         if (search != null || loop.nowNs() - searchDueNs.getAsLong() >= 0) {
             onTrouble(why, false);

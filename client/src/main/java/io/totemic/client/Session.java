@@ -54,7 +54,6 @@ final class Session {
     /** The states of which it is a guest, each with a number that tells one attachment from a later one. */
     private final Map<StateName, Long> attached = new LinkedHashMap<>();
 
-
     /** What wakes each consumer that the node has, by its number. */
     private final Map<Long, Runnable> consumers = new TreeMap<>();
 

@@ -51,7 +51,8 @@ final class BalancedTransportTest {
         nodeOfConnection.putIfAbsent(exchange.getRemoteAddress(), 1 + nodeOfConnection.size() % NODES);
         final int node = nodeOfConnection.get(exchange.getRemoteAddress());
         final String wanted = exchange.getRequestHeaders().getFirst(Transport.NODE_HEADER);
-        final byte[] body = WireJson.encodeAnswers(List.of(new Answer.Checked(node, List.of(), List.of(), null)), Forms.RAW);
+        final byte[] body =
+                WireJson.encodeAnswers(List.of(new Answer.Checked(node, List.of(), List.of(), null)), Forms.RAW);
         exchange.getRequestBody().readAllBytes();
         exchange.sendResponseHeaders(wanted == null || Integer.parseInt(wanted) == node ? 200 : 421, body.length);
         exchange.getResponseBody().write(body);

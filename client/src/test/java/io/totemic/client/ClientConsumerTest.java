@@ -18,8 +18,8 @@ final class ClientConsumerTest {
     @Test
     void shouldLeaveTheWaitingToTheHeartbeatsWhileItIsIdle() {
         final PlayedNode node = new PlayedNode(Call.VERSION);
-        node.answers = call ->
-                call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+        node.answers =
+                call -> call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
         TotemicClient.over(node).queue("mails", String.class).consume(1, job -> {});
 
         node.runFor(Duration.ofMinutes(1));
@@ -31,7 +31,9 @@ final class ClientConsumerTest {
         node.due = node.heartbeat.consumers();
         node.runFor(Duration.ofMillis(500));
 
-        assertThat(node.received(Call.TakeJobs.class)).extracting(Call.TakeJobs::waitMs).containsExactly(0L, 0L);
+        assertThat(node.received(Call.TakeJobs.class))
+                .extracting(Call.TakeJobs::waitMs)
+                .containsExactly(0L, 0L);
     }
 
     @Test

@@ -90,7 +90,10 @@ sealed interface CallHead {
         }
         final String name = line.substring(0, Math.max(0, colon));
         return hasOnly(name, "-")
-                && headers.put(name.toLowerCase(Locale.ROOT), line.substring(colon + 1).strip()) == null;
+                && headers.put(
+                                name.toLowerCase(Locale.ROOT),
+                                line.substring(colon + 1).strip())
+                        == null;
     }
 
     /** Whether the text has letters and digits of ASCII, these other characters, and nothing else. */

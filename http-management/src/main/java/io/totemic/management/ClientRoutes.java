@@ -126,7 +126,10 @@ final class ClientRoutes implements AutoCloseable {
                     .thenCompose(answers -> CompletableFuture.supplyAsync(
                             () -> respond(answers, isBatch, forms.orElseThrow()),
                             executorFor(
-                                    answers.stream().mapToLong(Answer::contentBytes).sum(), forShort)));
+                                    answers.stream()
+                                            .mapToLong(Answer::contentBytes)
+                                            .sum(),
+                                    forShort)));
         }
     }
 
@@ -260,7 +263,9 @@ final class ClientRoutes implements AutoCloseable {
     }
 
     private static boolean keepsSession(final Call call) {
-        return call instanceof Call.Heartbeat || call instanceof Call.ResumeSession || call instanceof Call.CloseSession;
+        return call instanceof Call.Heartbeat
+                || call instanceof Call.ResumeSession
+                || call instanceof Call.CloseSession;
     }
 
     /** These calls keep no more than a few short fields of their body. */

@@ -233,7 +233,8 @@ public final class ManagementServer {
                 bind(settings.host(), settings.port(), Optional.empty(), shared);
         final CompletionStage<Void> secure = settings.access()
                 .https()
-                .map(https -> bind(https.host(), https.port(), engines, shared).thenAccept(bound -> httpsAddress = bound))
+                .map(https ->
+                        bind(https.host(), https.port(), engines, shared).thenAccept(bound -> httpsAddress = bound))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
         return secure.thenCompose(done -> plain)
                 .exceptionallyCompose(failure -> stop().thenCompose(done -> CompletableFuture.failedFuture(failure)));
@@ -272,10 +273,7 @@ public final class ManagementServer {
     }
 
     private CompletionStage<InetSocketAddress> bind(
-            final String host,
-            final int port,
-            final Optional<TlsEngines> tls,
-            final Port.Shared shared) {
+            final String host, final int port, final Optional<TlsEngines> tls, final Port.Shared shared) {
         final Port bound = new Port(
                 shared,
                 new InetSocketAddress(host, port),
@@ -296,8 +294,7 @@ public final class ManagementServer {
     /** Lets a crowd of clients move to other nodes a few at a time. Call this before the node leaves. */
     @InternalApi
     public CompletionStage<Void> dismissClients() {
-        return gateway.map(Gateway::dismissClients)
-                .orElseGet(() -> CompletableFuture.completedFuture(null));
+        return gateway.map(Gateway::dismissClients).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     /** Stops listening, and gives running requests one second to finish. Has no effect if the server does not run. */

@@ -42,8 +42,9 @@ import scala.Option;
 import scala.concurrent.duration.FiniteDuration;
 
 /**
- * Serves connections with the HTTP of Pekko. It stacks the layers itself, because Pekko's own binding gives no access to
- * the bytes of a connection: each could make the parser hold half a megabyte of unfinished headers that nobody counts.
+ * Serves connections with the HTTP of Pekko. It stacks the layers itself, because Pekko's own binding gives no access
+ * to the bytes of a connection: each could make the parser hold half a megabyte of unfinished headers that nobody
+ * counts.
  */
 final class PekkoConnections {
     /** Linux would let a send buffer grow to megabytes, which hide a listener that does not read for half an hour. */
@@ -78,7 +79,9 @@ final class PekkoConnections {
                                 settings, Option.empty(), system.classicSystem().log(), isSecure)));
     }
 
-    /** Takes a connection over, of which {@code first} has been read. Returns what ends its stream. Part of the loop. */
+    /**
+     * Takes a connection over, of which {@code first} has been read. Returns what ends its stream. Part of the loop.
+     */
     Runnable serve(final Duplex duplex, final ConnectionRoom room, final RemoteAddress client, final ByteString first) {
         final ParserRoom held = new ParserRoom(room, budget);
         if (!held.tryToReceive(first.size())) {
@@ -98,8 +101,7 @@ final class PekkoConnections {
                         .addAttribute(ConnectionRoom.KEY, room))
                 .via(responses(duplex, held));
         Source.<ByteString, ByteString>unfoldAsync(
-                        first,
-                        next -> (next.isEmpty() ? read(duplex, held) : CompletableFuture.completedFuture(next))
+                        first, next -> (next.isEmpty() ? read(duplex, held) : CompletableFuture.completedFuture(next))
                                 .thenApply(bytes -> bytes.isEmpty()
                                         ? Optional.empty()
                                         : Optional.of(Pair.create(ByteString.emptyByteString(), bytes))))
@@ -166,7 +168,9 @@ final class PekkoConnections {
                             response.entity().getContentLengthOption().isEmpty();
                     isAnswering.set(isStream || response.status().equals(StatusCodes.SWITCHING_PROTOCOLS));
                     held.onResponse(isStream);
-                    return isStream || held.hasDroppedBytes() ? response.addHeader(Connection.create("close")) : response;
+                    return isStream || held.hasDroppedBytes()
+                            ? response.addHeader(Connection.create("close"))
+                            : response;
                 });
     }
 

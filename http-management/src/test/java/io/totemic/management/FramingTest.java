@@ -234,7 +234,9 @@ final class FramingTest {
         if (version.equals("TLSv1.3")) {
             assertThat(status.call()).isEqualTo(200);
         } else {
-            assertThatThrownBy(status::call).isInstanceOf(IOException.class).isNotInstanceOf(SocketTimeoutException.class);
+            assertThatThrownBy(status::call)
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(SocketTimeoutException.class);
         }
     }
 

@@ -47,7 +47,16 @@ final class LimitedTokensTest {
 
     /** The calls that a token may make to a state that it can only read. */
     private static final Set<String> READS = Set.of(
-            "get", "count", "scan", "watch", "read-events", "last-place", "watch-topic", "count-jobs", "get-leader", "get-limits");
+            "get",
+            "count",
+            "scan",
+            "watch",
+            "read-events",
+            "last-place",
+            "watch-topic",
+            "count-jobs",
+            "get-leader",
+            "get-limits");
 
     private static ClientSite site;
     private static HttpClient http;

@@ -49,7 +49,8 @@ final class ManyClientsTest {
 
     @BeforeAll
     void start(@TempDir final Path directory) throws Exception {
-        site = new ClientSite(directory, "totemic.clients.budget = 8 MiB, totemic.management.server.max-connections = 40");
+        site = new ClientSite(
+                directory, "totemic.clients.budget = 8 MiB, totemic.management.server.max-connections = 40");
         budget = NodeServices.of(site.node.totemic()).journal().host().clients();
     }
 

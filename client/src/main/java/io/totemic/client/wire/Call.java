@@ -428,7 +428,9 @@ public sealed interface Call {
         public SetLimits {
             ToLimits.check(state);
             final StateLimits limits = new StateLimits(bytes, events, ageSeconds);
-            final var unused = state.kind().equals(TopicStore.KIND) ? TopicStore.retentionOf(limits).bytes() : limits.onlyBytes();
+            final var unused = state.kind().equals(TopicStore.KIND)
+                    ? TopicStore.retentionOf(limits).bytes()
+                    : limits.onlyBytes();
         }
 
         public StateLimits toLimits() {

@@ -72,7 +72,8 @@ final class SetupCommandTest {
                 .isNotEqualTo(all.get("operators/token"));
         assertThat(folders.clients().servers())
                 .containsExactly("https://a.example:7627", "https://b:7627", "https://c:7627");
-        assertThat(ClusterConfig.read(host.config()).orThrow().system().isKeeper()).isTrue();
+        assertThat(ClusterConfig.read(host.config()).orThrow().system().isKeeper())
+                .isTrue();
         assertThat(modeOf(directory)).isEqualTo("rwx------");
         assertThat(modeOf(host.clusterKey())).isEqualTo("r--------");
         for (final Path secret : List.of(

@@ -107,7 +107,8 @@ final class EntryCommandTest {
         assertThat(shell.run("data limit small --size 1MiB").status()).isZero();
         map.put("a", "x".repeat(100_000)).toCompletableFuture().join();
 
-        assertThat(shell.run("data limit small --kind topic --events 1 --age 7d").status())
+        assertThat(shell.run("data limit small --kind topic --events 1 --age 7d")
+                        .status())
                 .isZero();
         assertThat(shell.client
                         .limitsOf(StateName.parse("topic/small"))

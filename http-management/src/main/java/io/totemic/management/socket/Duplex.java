@@ -101,7 +101,10 @@ public final class Duplex {
 
     /** Takes an accepted channel over. Without {@code handshakes}, the bytes are in the clear. */
     public Duplex(
-            final SocketLoop loop, final SocketChannel channel, final Optional<Handshakes> handshakes, final Payer payer)
+            final SocketLoop loop,
+            final SocketChannel channel,
+            final Optional<Handshakes> handshakes,
+            final Payer payer)
             throws IOException {
         this.loop = loop;
         this.channel = channel;

@@ -21,7 +21,8 @@ final class Tls {
     static final int RECORD_BYTES = 16 * 1024;
 
     /** The JDK also accepts records of twice the standard size. */
-    private static final ThreadLocal<ByteBuffer> SCRATCH = ThreadLocal.withInitial(() -> ByteBuffer.allocate(40 * 1024));
+    private static final ThreadLocal<ByteBuffer> SCRATCH =
+            ThreadLocal.withInitial(() -> ByteBuffer.allocate(40 * 1024));
 
     private static final String BEFORE_HANDSHAKE = "SSL_NULL_WITH_NULL_NULL";
 

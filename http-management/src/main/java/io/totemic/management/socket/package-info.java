@@ -5,4 +5,3 @@
 
 /** The sockets and the TLS below the HTTP server. Source: {@code docs/decisions/0144-sockets-for-many-clients.md}. */
 package io.totemic.management.socket;
-

@@ -28,7 +28,8 @@ final class Dismissal {
     Dismissal(final int clients, final CompletableFuture<Void> over, final long nowNs) {
         this.over = over;
         isCrowd = clients > AT_ONCE_MAX;
-        apartNs = Math.min(APART_MAX.toNanos(), Gateway.DISMISSED_WITHIN.minus(LAST_MOVE).toNanos() / Math.max(1, clients));
+        apartNs = Math.min(
+                APART_MAX.toNanos(), Gateway.DISMISSED_WITHIN.minus(LAST_MOVE).toNanos() / Math.max(1, clients));
         nextNs = nowNs;
     }
 

@@ -226,7 +226,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         }
         final List<ClientSession> remaining = !isServing()
                 ? List.of()
-                : sessions.all().stream().filter(session -> !session.isDismissed).toList();
+                : sessions.all().stream()
+                        .filter(session -> !session.isDismissed)
+                        .toList();
         remaining.stream()
                 .limit(dismissal.take(remaining.size(), clock.nowNs()))
                 .forEach(session -> session.isDismissed = true);
@@ -343,7 +345,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private static boolean seeksAdmission(final Call call) {
-        return call instanceof Call.OpenSession || call instanceof Call.CheckStates || call instanceof Call.ResumeSession;
+        return call instanceof Call.OpenSession
+                || call instanceof Call.CheckStates
+                || call instanceof Call.ResumeSession;
     }
 
     private void refuseNewWork(final Question question) {
@@ -403,7 +407,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private Answer admit(final Question question) {
         return question.call() instanceof Call.ResumeSession resume
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
-                : resumptions.check((Call.CheckStates) question.call(), sessions.refusalOfSession().isPresent());
+                : resumptions.check(
+                        (Call.CheckStates) question.call(),
+                        sessions.refusalOfSession().isPresent());
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {

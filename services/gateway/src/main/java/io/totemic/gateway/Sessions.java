@@ -143,7 +143,8 @@ final class Sessions {
             final Optional<Visit.Identity> lasting,
             final long nowNs) {
         final var ofTypes = new ClientRequests.Session(random.getMostSignificantBits(), () -> parts.onNews.accept(id));
-        final ClientSession session = new ClientSession(id, rights, ofTypes, lasting, parts.watches, parts.types.values(), nowNs);
+        final ClientSession session =
+                new ClientSession(id, rights, ofTypes, lasting, parts.watches, parts.types.values(), nowNs);
         byId.put(id, session);
         lasting.ifPresent(identity -> lastingByKey.put(identity.key(), session));
         return session;

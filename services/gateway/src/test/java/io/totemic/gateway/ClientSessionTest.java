@@ -27,7 +27,13 @@ final class ClientSessionTest {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClientSession session = new ClientSession(
-            "s", Rights.ALL, ClientRequests.Session.NONE, Optional.empty(), new Watches(null, state -> {}), List.of(), 0);
+            "s",
+            Rights.ALL,
+            ClientRequests.Session.NONE,
+            Optional.empty(),
+            new Watches(null, state -> {}),
+            List.of(),
+            0);
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
         final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
@@ -55,7 +61,8 @@ final class ClientSessionTest {
 
         session.review(true, false, Set.of(), 5 * SECOND_NS);
         assertThat(answer)
-                .isCompletedWithValue(new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null));
+                .isCompletedWithValue(
+                        new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null));
     }
 
     @Test

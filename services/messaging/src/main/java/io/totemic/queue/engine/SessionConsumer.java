@@ -48,8 +48,8 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
     private final Map<Long, Delivery> open = new TreeMap<>();
 
     /**
-     * Those that the client may not have received, with their values. Each is kept only while the queue has its claim, and so counts
-     * its bytes.
+     * Those that the client may not have received, with their values. Each is kept only while the queue has its claim,
+     * and so counts its bytes.
      */
     private final Map<Long, Delivery> unheard = new HashMap<>();
 

@@ -121,7 +121,8 @@ final class NodeInstance extends Instance {
     @Override
     Topic<String> topic(final String name) {
         return ReplicatedTopic.open(
-                totemic, name, 
+                totemic,
+                name,
                 // With a size of its own, the topic does not give way in a small budget, and must keep every event.
                 TopicSettings.of(String.class).withMaxBytes(8L << 20).durable());
     }

@@ -13,7 +13,9 @@ interface Filler {
     /** How long a filler waits when its node has too many calls pending. */
     long PAUSE_MS = 10;
 
-    /** Opens the maps, the queues or the lock table. Confirmed keys are noted in the directory, which all nodes share. */
+    /**
+     * Opens the maps, the queues or the lock table. Confirmed keys are noted in the directory, which all nodes share.
+     */
     static Filler open(final Input input, final EmbeddedNode node, final Path directory) {
         if (input == Input.JOBS) {
             return new QueueFiller(input, node, directory);

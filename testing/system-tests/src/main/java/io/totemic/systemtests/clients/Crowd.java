@@ -119,9 +119,12 @@ public final class Crowd {
         final TotemicClient client = connect("member " + number);
         final HeldLock lock =
                 join(client.acquire("lock " + number, Mode.EXCLUSIVE, null)).orElseThrow();
-        lock.whenSuspended().thenRun(() -> Child.report("FAILED a lock was suspended: " + lock.trouble().orElse("")));
+        lock.whenSuspended()
+                .thenRun(() -> Child.report(
+                        "FAILED a lock was suspended: " + lock.trouble().orElse("")));
         final AtomicLong seen = new AtomicLong();
-        entriesOf(client).watch(number, entry -> seen.set(entry.map(Entry::value).orElse(0L)));
+        entriesOf(client)
+                .watch(number, entry -> seen.set(entry.map(Entry::value).orElse(0L)));
         jobsOf(client).consume(1, job -> runsByJob.merge(job.value(), 1, Integer::sum));
         members.put(number, new Member(lock, seen));
     }

@@ -52,7 +52,9 @@ public final class CrowdScenario extends Scenario {
             final NodeProcess crowd = Crowd.start(ring);
             try {
                 crowd.send("GATHER " + clients);
-                report().say("%d clients have come", crowd.await("ARRIVED", 0, ARRIVED_WITHIN_S).number(0));
+                report().say(
+                                "%d clients have come",
+                                crowd.await("ARRIVED", 0, ARRIVED_WITHIN_S).number(0));
                 crowd.send("DRIVE");
                 watchMemory(ring, crowd);
                 restartEach(ring, crowd);
@@ -75,7 +77,11 @@ public final class CrowdScenario extends Scenario {
                             heapsMib[period], crowd.count("FAILED"));
         }
         final double growthMib = heapsMib[PERIODS - 1] - heapsMib[0];
-        report().claim(growthMib <= GROWTH_MAX_MIB, "it has grown by %.1f MiB, at most %.0f", growthMib, GROWTH_MAX_MIB);
+        report().claim(
+                        growthMib <= GROWTH_MAX_MIB,
+                        "it has grown by %.1f MiB, at most %.0f",
+                        growthMib,
+                        GROWTH_MAX_MIB);
         report().claim(ring.formations() == formations, "the ring has stayed");
     }
 

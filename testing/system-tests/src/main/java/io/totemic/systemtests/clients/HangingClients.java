@@ -183,8 +183,9 @@ public final class HangingClients {
     }
 
     private void scanWithoutReading(final URI server) throws IOException, GeneralSecurityException {
-        final Socket socket =
-                TlsSocket.trusting(Path.of(Credentials.CERTIFICATE)).getSocketFactory().createSocket();
+        final Socket socket = TlsSocket.trusting(Path.of(Credentials.CERTIFICATE))
+                .getSocketFactory()
+                .createSocket();
         sockets.add(socket);
         socket.setReceiveBufferSize(4_096);
         socket.setSoTimeout((int) PATIENCE.toMillis());

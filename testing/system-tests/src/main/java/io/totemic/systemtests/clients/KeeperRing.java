@@ -77,7 +77,8 @@ public final class KeeperRing extends Ring {
         final Deadline deadline = Deadline.after(READY_WITHIN);
         for (final int node : nodes()) {
             final List<String> probe = new ArrayList<>(hosts.in(node));
-            probe.addAll(List.of("curl", "-sf", "-m", "5", "127.0.0.1:" + options().httpPort(node) + "/ready"));
+            probe.addAll(
+                    List.of("curl", "-sf", "-m", "5", "127.0.0.1:" + options().httpPort(node) + "/ready"));
             while (Commands.status(probe) != 0) {
                 ScenarioFailure.unless(!deadline.isOver(), "keeper " + node + " is not ready");
                 Thread.sleep(250);

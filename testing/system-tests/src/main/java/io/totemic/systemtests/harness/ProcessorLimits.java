@@ -31,7 +31,8 @@ public final class ProcessorLimits implements AutoCloseable {
             }
             Files.writeString(group.resolve("cgroup.procs"), String.valueOf(pid));
         } catch (final IOException refused) {
-            throw new ScenarioFailure("this needs root, and control groups with the controller cpu: " + refused, refused);
+            throw new ScenarioFailure(
+                    "this needs root, and control groups with the controller cpu: " + refused, refused);
         }
     }
 
