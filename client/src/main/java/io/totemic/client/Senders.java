@@ -23,7 +23,7 @@ final class Senders implements Executor {
     }
 
     /** Set only while the thread passes an answer on, which never blocks. */
-    private final ThreadLocal<Next> next = new ThreadLocal<>();
+    private static final ThreadLocal<Next> NEXT = new ThreadLocal<>();
 
     private final Executor threads;
 
@@ -47,10 +47,10 @@ final class Senders implements Executor {
     <T> void send(final Supplier<T> exchange, final Consumer<T> onResult) {
         final Runnable task = () -> {
             final T result = exchange.get();
-            next.set(new Next());
+            NEXT.set(new Next());
             onResult.accept(result);
         };
-        final Next own = next.get();
+        final Next own = NEXT.get();
         if (own != null && own.task == null) {
             own.task = task;
         } else {
@@ -63,9 +63,9 @@ final class Senders implements Executor {
         while (task != null) {
             try {
                 task.run();
-                task = next.get().task;
+                task = NEXT.get().task;
             } finally {
-                next.remove();
+                NEXT.remove();
             }
         }
     }

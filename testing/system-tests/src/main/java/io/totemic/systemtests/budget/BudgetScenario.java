@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "budget",
         description = "Fills three nodes with small heaps until they refuse, kills and starts them, adds a blank fourth"
-                + " node, and empties them. Odd nodes run G1, even ones the serial collector. A last round fills keepers"
-                + " through clients, of which some hang.")
+                + " node, and empties them. Odd nodes run G1, even ones the serial collector. A last round fills"
+                + " keepers through clients, of which some hang.")
 public final class BudgetScenario extends Scenario {
     static final List<Integer> FIRST_NODES = List.of(1, 2, 3);
 
