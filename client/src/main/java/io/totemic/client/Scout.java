@@ -45,6 +45,9 @@ final class Scout {
     /** A node that has just started is slow, and the next one of a rolling restart is about to stop. */
     private static final Duration HOME_AFTER = Duration.ofSeconds(45);
 
+    /** Nor does a client go home so soon after a change of the ring, which may have been the return of that node. */
+    private static final Duration CALM_FOR = Duration.ofSeconds(10);
+
     private static final Duration HOME_AFTER_MAX = Duration.ofMinutes(2);
 
     /** How often an address is asked that may stand for several nodes. */
@@ -71,6 +74,7 @@ final class Scout {
     private Duration slowedBy = Duration.ZERO;
     private Duration homeAfter = HOME_AFTER;
     private OptionalLong lookDueNs = OptionalLong.empty();
+    private long troubledAtNs;
     private long turn;
     private boolean isLooking;
 
@@ -91,6 +95,7 @@ final class Scout {
     /** The client is busy with a move of its own. */
     void pause() {
         turn++;
+        troubledAtNs = loop.nowNs();
         isLooking = false;
         hindered.clear();
         awaited.clear();
@@ -122,6 +127,8 @@ final class Scout {
     private void planLook(final List<StateName> states) {
         hindered.addAll(states);
         for (final StateName state : states) {
+            // A state that no node serves for a long time says nothing about the ring.
+            troubledAtNs = soughtInVain.contains(state) ? troubledAtNs : loop.nowNs();
             final long dueNs = loop.nowNs() + patienceWith(state).toNanos();
             if (!isLooking && (lookDueNs.isEmpty() || dueNs - lookDueNs.getAsLong() < 0)) {
                 cancelLook.run();
@@ -199,18 +206,22 @@ final class Scout {
             cancelHome = loop.after(HOME_AFTER_MAX, () -> homeAfter = HOME_AFTER);
             return;
         }
-        cancelHome = loop.after(homeAfter.plus(loop.transport.jitter(homeAfter)), () -> {
-            homeAfter = Collections.min(List.of(homeAfter.plus(homeAfter.dividedBy(4)), HOME_AFTER_MAX));
-            goHomeLater();
-            final List<Integer> servers =
-                    Collections.nCopies(loop.transport.servers().size() == 1 ? TRIES : 1, 0);
-            tryEach(
-                    servers,
-                    session.states(),
-                    there -> isHome(0, there.node()) && lackingOn(there).isEmpty(),
-                    found -> onFound.accept(found, "its first node is back"),
-                    () -> {});
-        });
+        cancelHome = loop.after(homeAfter.plus(loop.transport.jitter(homeAfter)), this::goHome);
+    }
+
+    private void goHome() {
+        if (loop.nowNs() - troubledAtNs < CALM_FOR.toNanos()) {
+            cancelHome = loop.after(CALM_FOR.plus(loop.transport.jitter(HOME_AFTER)), this::goHome);
+            return;
+        }
+        homeAfter = Collections.min(List.of(homeAfter.plus(homeAfter.dividedBy(4)), HOME_AFTER_MAX));
+        goHomeLater();
+        tryEach(
+                Collections.nCopies(loop.transport.servers().size() == 1 ? TRIES : 1, 0),
+                session.states(),
+                there -> isHome(0, there.node()) && lackingOn(there).isEmpty(),
+                found -> onFound.accept(found, "its first node is back"),
+                () -> {});
     }
 
     private boolean isHome(final int server, final long node) {

@@ -70,4 +70,19 @@ final class ScoutTest {
 
         assertThat(node.received(Call.CheckStates.class)).isEmpty();
     }
+
+    @Test
+    void shouldGoHomeOnlyWhenTheRingHasBeenCalmForAWhile() {
+        node.answers = call -> new Answer.Checked(1, List.of(), List.of(), null);
+        session.onPlaced(0, session.line, new Answer.SessionOpened("s", 2, 10_000, Call.VERSION, true));
+        scout.onPlaced();
+        for (int change = 0; change < 20; change++) {
+            scout.pause();
+            node.runFor(Duration.ofSeconds(5));
+        }
+        assertThat(node.received(Call.CheckStates.class)).isEmpty();
+
+        node.runFor(Duration.ofSeconds(70));
+        assertThat(node.received(Call.CheckStates.class)).isNotEmpty();
+    }
 }

@@ -113,7 +113,7 @@ final class ClientRoutes implements AutoCloseable {
             } catch (final IOException invalid) {
                 return reply(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
             }
-            if (!room.tryToServe(calls.size() == 1 && keepsSession(calls.get(0)))) {
+            if (!room.tryToServe(purposeOf(calls))) {
                 return reply(JsonAnswers.error(
                         StatusCodes.TOO_MANY_REQUESTS,
                         "the node has too many calls under way for its budget (totemic.clients.budget)"));
@@ -260,6 +260,13 @@ final class ClientRoutes implements AutoCloseable {
 
     private static Optional<HttpResponse> error(final StatusCode status, final String sentence) {
         return Optional.of(JsonAnswers.error(status, sentence));
+    }
+
+    private static Occupancy.Purpose purposeOf(final List<Call> calls) {
+        if (calls.size() == 1 && keepsSession(calls.get(0))) {
+            return Occupancy.Purpose.SESSION;
+        }
+        return calls.stream().anyMatch(ClientRoutes::waitsForNews) ? Occupancy.Purpose.WAITING : Occupancy.Purpose.WORK;
     }
 
     private static boolean keepsSession(final Call call) {

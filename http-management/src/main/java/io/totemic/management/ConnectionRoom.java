@@ -63,9 +63,9 @@ final class ConnectionRoom implements AutoCloseable {
         occupancy.onToken(this);
     }
 
-    /** Whether a whole call may be made, and keep this connection meanwhile. An urgent one keeps a session alive. */
-    boolean tryToServe(final boolean isUrgent) {
-        return occupancy.tryToServe(this, isUrgent);
+    /** Whether a whole call may be made, and keep this connection meanwhile. */
+    boolean tryToServe(final Occupancy.Purpose purpose) {
+        return occupancy.tryToServe(this, purpose);
     }
 
     /** The request is answered, with a stream if {@code isLasting}. */

@@ -39,6 +39,21 @@ final class Occupancy {
         LASTING
     }
 
+    /** What a call is for. It is refused once connections with calls take so many eighths of the room. */
+    enum Purpose {
+        /** To wait for a lock or for jobs. */
+        WAITING(5),
+        WORK(6),
+        /** To keep a session alive. The last eighth is for probes, and for connections that are being made. */
+        SESSION(7);
+
+        private final int eighths;
+
+        Purpose(final int eighths) {
+            this.eighths = eighths;
+        }
+    }
+
     private record GivingWay(Standing standing, long quietNs) {}
 
     private static final List<GivingWay> GIVING_WAY = List.of(
@@ -141,9 +156,8 @@ final class Occupancy {
         room.hasShownToken = true;
     }
 
-    /** Other calls leave a quarter of the room to urgent ones, to probes and to connections that are being made. */
-    synchronized boolean tryToServe(final ConnectionRoom room, final boolean isUrgent) {
-        if (room.standing == null || isServingOver(isUrgent ? 7 : 6)) {
+    synchronized boolean tryToServe(final ConnectionRoom room, final Purpose purpose) {
+        if (room.standing == null || isServingOver(purpose.eighths)) {
             budget.onRefused("the call of a client");
             return false;
         }

@@ -56,7 +56,8 @@ final class OccupancyTest {
 
     @Test
     void shouldNeverCloseAConnectionWithACall() {
-        assertThat(admitClient("heartbeat").tryToServe(true)).isTrue();
+        assertThat(admitClient("heartbeat").tryToServe(Occupancy.Purpose.SESSION))
+                .isTrue();
         nowNs += SECOND_NS;
 
         admit("first");
@@ -71,16 +72,19 @@ final class OccupancyTest {
         server = new Occupancy(budget, 16, () -> nowNs);
         int serving = 0;
         for (; !server.isCrowded(); serving++) {
-            assertThat(admitClient("").tryToServe(false)).isTrue();
+            assertThat(admitClient("").tryToServe(Occupancy.Purpose.WAITING)).isTrue();
         }
         assertThat(serving).isEqualTo(8);
 
-        while (admitClient("").tryToServe(false)) {
+        while (admitClient("").tryToServe(Occupancy.Purpose.WAITING)) {
             serving++;
         }
 
-        assertThat(serving).isEqualTo(12);
-        assertThat(admitClient("").tryToServe(true)).isTrue();
+        assertThat(serving).isEqualTo(10);
+        assertThat(admitClient("").tryToServe(Occupancy.Purpose.WORK)).isTrue();
+        assertThat(admitClient("").tryToServe(Occupancy.Purpose.WORK)).isTrue();
+        assertThat(admitClient("").tryToServe(Occupancy.Purpose.WORK)).isFalse();
+        assertThat(admitClient("").tryToServe(Occupancy.Purpose.SESSION)).isTrue();
     }
 
     @Test
