@@ -38,13 +38,15 @@ function entries({size, counts, troubles}) {
   if (size === null) {
     return null;
   }
+  const all = size.toLocaleString("en");
+  // Counts that divide the entries read "3 vacant". Any other is a figure of its own, such as "value 41".
+  const isSum = Object.values(counts).reduce((sum, count) => sum + count, 0) === size;
+  const label = (name, count) => (isSum ? `${count} ${name}` : `${name} ${count}`);
   const parts = Object.entries(counts)
     .filter(([, count]) => count > 0)
     .map(([name, count]) =>
-      html("span", {class: troubles.includes(name) && "attention"}, `${count.toLocaleString("en")} ${name}`),
+      html("span", {class: troubles.includes(name) && "attention"}, label(name, count.toLocaleString("en"))),
     );
-  const all = size.toLocaleString("en");
-  const isSum = Object.values(counts).reduce((sum, count) => sum + count, 0) === size;
   return parts.length === 0 ? all : listed(isSum ? parts : [all, ...parts]);
 }
 
