@@ -174,17 +174,22 @@ final class Scout {
         });
     }
 
-    /** After a change of the ring, the other node often serves only because it was asked later. */
+    /**
+     * After a change of the ring, the other node often serves only because it was asked later. If the present node is
+     * just too busy to answer, a move would add to the load, and could outlast the leases.
+     */
     private void moveIfStillLacking(final Search.Found better, final Set<StateName> lacking) {
         final long own = turn;
         final var unused = new Exchange(
                 loop, session.line, List.of(new Call.CheckStates(List.copyOf(lacking))), Attachment.GRACE, response -> {
+                    final Answer here = Attachment.answerOf(response);
                     if (turn != own) {
                         better.line().abandon();
-                    } else if (Attachment.answerOf(response) instanceof Answer.Checked here
-                            && lackingOn(here).isEmpty()) {
+                    } else if (here == null
+                            || (here instanceof Answer.Checked checked
+                                    && lackingOn(checked).isEmpty())) {
                         better.line().abandon();
-                        endLook(Set.of());
+                        endLook(here == null ? lacking : Set.of());
                     } else {
                         onFound.accept(
                                 better,

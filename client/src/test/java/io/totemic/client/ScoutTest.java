@@ -10,11 +10,13 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** All nodes lack the same states, so the scout never finds a better one. */
 final class ScoutTest {
     private static final StateName MAP = StateName.parse("map/stock");
 
@@ -22,7 +24,8 @@ final class ScoutTest {
     private final Loop loop = new Loop(node);
     private final Session session = new Session(
             loop, 0, node.lineTo(0), new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true), Optional::empty);
-    private final Scout scout = new Scout(loop, session, (found, why) -> {});
+    private final List<String> moves = new ArrayList<>();
+    private final Scout scout = new Scout(loop, session, (found, why) -> moves.add(why));
 
     private long looksFor(final StateName state) {
         return node.received(Call.CheckStates.class).stream()
@@ -30,7 +33,7 @@ final class ScoutTest {
                 .count();
     }
 
-    /** Heartbeats name the states twice a second. */
+    /** Heartbeats name the states twice a second. All nodes lack them, so the scout finds no better one. */
     private void hinder(final Duration time, final StateName... states) {
         node.answers = call -> new Answer.Checked(1, List.of(), List.of(states), null);
         for (long ms = 0; ms < time.toMillis(); ms += 500) {
@@ -84,5 +87,27 @@ final class ScoutTest {
 
         node.runFor(Duration.ofSeconds(70));
         assertThat(node.received(Call.CheckStates.class)).isNotEmpty();
+    }
+
+    /** The own node lacks the map, and another serves it. Then the own node is asked again. */
+    private void lookOnce(final Answer secondAnswer) {
+        final Iterator<Answer> answers = Arrays.asList(
+                        new Answer.Checked(1, List.of(), List.of(MAP), null),
+                        new Answer.Checked(2, List.of(), List.of(), null),
+                        secondAnswer)
+                .iterator();
+        node.answers = call -> answers.next();
+        scout.onHindered(List.of(MAP));
+        node.runFor(Duration.ofSeconds(5));
+        assertThat(answers).isExhausted();
+    }
+
+    @Test
+    void shouldMoveOnlyIfItsNodeSaysAgainThatItLacksTheState() {
+        lookOnce(null);
+        assertThat(moves).isEmpty();
+
+        lookOnce(new Answer.Checked(1, List.of(), List.of(MAP), null));
+        assertThat(moves).containsExactly("it does not serve map stock");
     }
 }
