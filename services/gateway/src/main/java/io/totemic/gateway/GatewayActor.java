@@ -174,6 +174,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             user.letGo();
         }
         final boolean isIdle = sessions.isEmpty()
+                && (dismissal == null || dismissal.over.isDone())
                 && opening.isEmpty()
                 && running.isIdle()
                 && types.values().stream().allMatch(ClientRequests::isIdle)
