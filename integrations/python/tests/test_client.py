@@ -33,14 +33,28 @@ class Relay:
         self.url = f"{url.scheme}://127.0.0.1:{self.listener.getsockname()[1]}"
         self.is_cut = False
         self.loses_once: bytes | None = None
+        self.leaving_connections = 0
         threading.Thread(target=self._accept, daemon=True).start()
 
     def _accept(self) -> None:
         with contextlib.suppress(OSError):
             while True:
-                ends = (self.listener.accept()[0], socket.create_connection(self._keeper))
+                client = self.listener.accept()[0]
+                if self.leaving_connections:
+                    self.leaving_connections -= 1
+                    threading.Thread(target=self._refuse, args=(client,), daemon=True).start()
+                    continue
+                ends = (client, socket.create_connection(self._keeper))
                 for pair in (ends, ends[::-1]):
                     threading.Thread(target=self._copy, args=pair, daemon=True).start()
+
+    def _refuse(self, client: socket.socket) -> None:
+        """Answers like a node that is leaving, and keeps the connection open."""
+        body = b'{"answer":"not-done","reason":"NOT_READY","explanation":"the node is leaving"}'
+        with contextlib.suppress(OSError), client:
+            while data := client.recv(65536):
+                if data.endswith(b"}"):
+                    client.sendall(b"HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body))
 
     def _copy(self, source: socket.socket, sink: socket.socket) -> None:
         with contextlib.suppress(OSError), source:
@@ -96,6 +110,14 @@ class ClientTest(unittest.TestCase):
         version = entries.replace("key", None, 1)
         self.assertIsNone(self.relay.loses_once)
         self.assertEqual(entries.entry("key"), totemic.Entry(1, version))
+
+    def test_a_search_gets_past_a_leaving_node_behind_a_balancer(self) -> None:
+        with self.client.lock(self.name) as lock:
+            self.relay.leaving_connections = 1
+            self.relay.loses_once = b'"status"'
+            self.until(lambda: not self.relay.leaving_connections)
+            self.client.map(self.name).put("key", 1)
+            self.assertTrue(lock.is_held)
 
     def test_a_large_map_is_read_whole(self) -> None:
         entries = self.client.map(self.name)

@@ -54,6 +54,7 @@ _CALL_MAX = 5.0
 _FILE_BYTES_MAX = 1 << 22
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
 _IDLE_CONNECTIONS_MAX = 8
+_REFUSALS_ON_A_CONNECTION = 3
 _NO_VERSION = "0" * 32
 _NOT_RUN = "a handler must do its work before it returns: for a coroutine, use lambda job: asyncio.run(handle(job))"
 _PASSING = ("UNKNOWN", "NOT_READY", "NOT_QUORATE", "FORGOTTEN")
@@ -324,6 +325,7 @@ class _Server:
         self._guard = threading.Lock()
         self._addresses: list[str] = []
         self._turn = random.randrange(1 << 16)
+        self._refusals = itertools.count(1)
         self._idle: dict[int, list[http.client.HTTPConnection]] = {}
         self._busy: set[socket.socket] = set()
 
@@ -346,9 +348,14 @@ class _Server:
             status, answer = self._exchange(connection, self._path + name + "?forms=typed", body, headers, deadline)
             if status == http.HTTPStatus.MISDIRECTED_REQUEST:
                 connection.close()
+                continue
+            reached = node or answer.get("node", 0)
+            if reached or next(self._refusals) % _REFUSALS_ON_A_CONNECTION:
+                self._keep(reached, connection)
             else:
-                self._keep(node or answer.get("node", 0), connection)
-                return answer
+                # Only a new connection can lead past a node that is leaving, or has no quorum.
+                connection.close()
+            return answer
         return _refusal("NOT_READY", f"{self.url}: its load balancer keeps choosing other nodes than node {node}")
 
     def _exchange(
