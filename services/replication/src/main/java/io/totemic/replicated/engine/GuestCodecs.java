@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import org.pcollections.TreePMap;
 
@@ -106,23 +107,7 @@ final class GuestCodecs {
             final PayloadCodec<Remembered<S, R>> withoutGuests,
             final Optional<PayloadCodec<R>> results,
             final ToLongFunction<R> sizes) {
-        final StreamingCodec<Remembered<S, R>> wrapped = StreamingCodec.of(withoutGuests);
-        return new StreamingCodec<>() {
-            @Override
-            public long estimatedBytes(final Remembered<S, R> state) {
-                return wrapped.estimatedBytes(state);
-            }
-
-            @Override
-            public long heapBytes(final Remembered<S, R> state) {
-                return wrapped.heapBytes(state);
-            }
-
-            @Override
-            public boolean needsArray() {
-                return wrapped.needsArray();
-            }
-
+        return new WrappingCodec<Remembered<S, R>, Remembered<S, R>>(withoutGuests, Function.identity()) {
             @Override
             public ByteSource write(final Remembered<S, R> state) {
                 if (state.guests().isEmpty()) {

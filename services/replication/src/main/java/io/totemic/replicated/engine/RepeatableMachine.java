@@ -343,23 +343,7 @@ final class RepeatableMachine<S, C, R>
     }
 
     static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<S> states, final PayloadCodec<R> results) {
-        final StreamingCodec<S> wrapped = StreamingCodec.of(states);
-        return new StreamingCodec<>() {
-            @Override
-            public long estimatedBytes(final Remembered<S, R> remembered) {
-                return wrapped.estimatedBytes(remembered.state());
-            }
-
-            @Override
-            public long heapBytes(final Remembered<S, R> remembered) {
-                return wrapped.heapBytes(remembered.state());
-            }
-
-            @Override
-            public boolean needsArray() {
-                return wrapped.needsArray();
-            }
-
+        return new WrappingCodec<Remembered<S, R>, S>(states, Remembered::state) {
             @Override
             public ByteSource write(final Remembered<S, R> remembered) {
                 final ByteSource state = wrapped.write(remembered.state());

@@ -13,6 +13,7 @@ import io.totemic.replicated.engine.RepeatableMachine.Remembered;
 import io.totemic.replicated.engine.core.Upkeep;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.function.Function;
 
 /**
  * Puts {@link Upkeep} before the bytes of a command or a state, in the way of {@link GuestCodecs}. Big-endian:
@@ -71,23 +72,7 @@ final class UpkeepCodecs {
 
     /** The codec of a state with its limit. */
     static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<Remembered<S, R>> withoutLimit) {
-        final StreamingCodec<Remembered<S, R>> wrapped = StreamingCodec.of(withoutLimit);
-        return new StreamingCodec<>() {
-            @Override
-            public long estimatedBytes(final Remembered<S, R> state) {
-                return wrapped.estimatedBytes(state);
-            }
-
-            @Override
-            public long heapBytes(final Remembered<S, R> state) {
-                return wrapped.heapBytes(state);
-            }
-
-            @Override
-            public boolean needsArray() {
-                return wrapped.needsArray();
-            }
-
+        return new WrappingCodec<Remembered<S, R>, Remembered<S, R>>(withoutLimit, Function.identity()) {
             @Override
             public ByteSource write(final Remembered<S, R> state) {
                 if (state.limitBytes() == 0) {
