@@ -77,14 +77,7 @@ public final class Crowd {
     /** Stops the driver, and claims that no client has lost anything. */
     static void check(final NodeProcess crowd, final int clients, final Report report) throws InterruptedException {
         final NodeProcess.Line end = crowd.ask("STOP", "STOPPED");
-        final List<String> failures = crowd.reported("FAILED").stream()
-                .map(line -> String.join(" ", line.fields()))
-                .toList();
-        report.claim(
-                failures.isEmpty(),
-                "no lease has lapsed, and no call has failed: %d failures %s",
-                failures.size(),
-                failures.stream().distinct().limit(3).toList());
+        report.claim(crowd.count("FAILED") == 0, "%s calls have failed", summaryOf(crowd, "FAILED"));
         report.claim(end.number(0) == clients, "%d of %d clients still hold their locks", end.number(0), clients);
         report.claim(end.number(1) == 0, "%d watchers have missed the last value of their entries", end.number(1));
         report.claim(
@@ -92,6 +85,20 @@ public final class Crowd {
                 "of %d jobs, %d have run exactly once",
                 end.number(2),
                 end.number(3));
+    }
+
+    /** How many locks have been without a lease for a moment, and why. */
+    static String suspensions(final NodeProcess crowd) {
+        return summaryOf(crowd, "SUSPENDED") + " locks were suspended";
+    }
+
+    private static String summaryOf(final NodeProcess crowd, final String kind) {
+        final List<String> reasons = crowd.reported(kind).stream()
+                .map(line -> String.join(" ", line.fields()))
+                .distinct()
+                .limit(3)
+                .toList();
+        return crowd.count(kind) + (reasons.isEmpty() ? "" : " " + reasons);
     }
 
     private void arrive(final int clients, final int atOnce) throws InterruptedException {
@@ -120,8 +127,7 @@ public final class Crowd {
         final HeldLock lock =
                 join(client.acquire("lock " + number, Mode.EXCLUSIVE, null)).orElseThrow();
         lock.whenSuspended()
-                .thenRun(() -> Child.report(
-                        "FAILED a lock was suspended: " + lock.trouble().orElse("")));
+                .thenRun(() -> Child.report("SUSPENDED " + lock.trouble().orElse("")));
         final AtomicLong seen = new AtomicLong();
         entriesOf(client)
                 .watch(number, entry -> seen.set(entry.map(Entry::value).orElse(0L)));

@@ -59,6 +59,7 @@ public final class CrowdScenario extends Scenario {
                 watchMemory(ring, crowd);
                 restartEach(ring, crowd);
                 Crowd.check(crowd, clients, report());
+                report().claim(crowd.count("SUSPENDED") == 0, "%s", Crowd.suspensions(crowd));
             } finally {
                 crowd.beginToKill();
             }
@@ -74,7 +75,7 @@ public final class CrowdScenario extends Scenario {
             heapsMib[period] = largestHeapMib(ring);
             report().say(
                             "the largest live heap of a keeper is %.1f MiB; %d failures so far",
-                            heapsMib[period], crowd.count("FAILED"));
+                            heapsMib[period], troublesOf(crowd));
         }
         final double growthMib = heapsMib[PERIODS - 1] - heapsMib[0];
         report().claim(
@@ -83,6 +84,10 @@ public final class CrowdScenario extends Scenario {
                         growthMib,
                         GROWTH_MAX_MIB);
         report().claim(ring.formations() == formations, "the ring has stayed");
+    }
+
+    private static long troublesOf(final NodeProcess crowd) {
+        return crowd.count("FAILED") + crowd.count("SUSPENDED");
     }
 
     private static double largestHeapMib(final KeeperRing ring) throws InterruptedException {
@@ -100,7 +105,7 @@ public final class CrowdScenario extends Scenario {
             ring.startNode(node);
             ring.awaitReady();
             Thread.sleep(CALM.toMillis());
-            report().say("keeper %d was restarted; %d failures so far", node, crowd.count("FAILED"));
+            report().say("keeper %d was restarted; %d failures so far", node, troublesOf(crowd));
         }
         report().say("the largest live heap of a keeper is %.1f MiB", largestHeapMib(ring));
     }

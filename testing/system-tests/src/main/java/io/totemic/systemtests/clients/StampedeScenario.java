@@ -56,6 +56,8 @@ public final class StampedeScenario extends Scenario {
                 crowd.send("DRIVE");
                 Thread.sleep(SERVED_FOR.toMillis());
                 Crowd.check(crowd, clients, report());
+                // Cold keepers with so little time answer some heartbeats after more than 2 s. A lease must then end.
+                report().say("%s", Crowd.suspensions(crowd));
             } finally {
                 crowd.beginToKill();
             }
