@@ -88,7 +88,7 @@ final class ClientElection implements Election {
         // The candidate releases a lost lock when its listener has returned.
         loop.run(() -> {
             if (current.wasGranted()) {
-                current.revoke("the election is closed");
+                current.retire("the election is closed");
             } else {
                 current.release();
                 over.complete(null);

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -298,16 +299,30 @@ final class ClientLocks extends ThreadLocks {
         lock.session = null;
         lock.isAccepted = false;
         if (session != null && session.equals(attachment.session())) {
-            sendRelease(lock.id, isConfirmed -> {
-                lock.isReleaseConfirmed = isConfirmed;
-                onDone.run();
-            });
+            confirmRelease(lock, session, () -> true, onDone);
             return;
         }
         if (session != null) {
             tellFormerNode(session, lock.id);
         }
         onDone.run();
+    }
+
+    /**
+     * A move interrupts a release, which must not fail the writes that other threads have under way. So the next node
+     * confirms it. That counts only during the lease, because that node cannot tell whether the lock was lost before.
+     */
+    private void confirmRelease(
+            final LeasedLock lock, final Session session, final BooleanSupplier isInTime, final Runnable onDone) {
+        final Lane lane = releases;
+        sendRelease(lock.id, isConfirmed -> {
+            if (!isConfirmed && !lane.equals(releases) && session.equals(attachment.session()) && lock.hasLease()) {
+                confirmRelease(lock, session, lock::hasLease, onDone);
+            } else {
+                lock.isReleaseConfirmed = isConfirmed && isInTime.getAsBoolean();
+                onDone.run();
+            }
+        });
     }
 
     private void sendRelease(final long id, final Consumer<Boolean> onDone) {

@@ -136,10 +136,16 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
                 ending.get(), hasLease ? LockScope.Standing.SAFE : LockScope.Standing.IN_DOUBT);
     }
 
-    /** The lock will never be held again. */
+    /** The lock will never be held again, and may have passed on. */
     void revoke(final String why) {
-        trouble = isLost ? trouble : why;
         end(LockScope.Standing.LOST);
+        retire(why);
+    }
+
+    /** The holder gives the lock up, and is told to stop as at a loss. Its release is still an orderly one. */
+    void retire(final String why) {
+        trouble = isLost ? trouble : why;
+        loop.heldLocks.remove(this);
         isLost = true;
         cancelTimer.run();
         suspend();
@@ -160,7 +166,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         return hasLease() && !isLost && !isReleased.get();
     }
 
-    private boolean hasLease() { // The end is read before the clock, because the reader may be paused in between.
+    boolean hasLease() { // The end is read before the clock, because the reader may be paused in between.
         final long endNs = untilNs;
         return loop.nowNs() - endNs < 0;
     }

@@ -161,6 +161,36 @@ final class LastingSessionTest {
     }
 
     @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldMakeTheOpenWritesOfALeaderThatClosesItsElection(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        final Election election = lead(client);
+        final CompletionStage<Place> write = mapOf(client).put("of another thread", "");
+
+        election.close();
+
+        assertThat(await(write)).isNotNull();
+    }
+
+    @SimulatedTest(
+            seeds = 2,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldMakeAnOpenWriteAlthoughAMoveInterruptsARelease(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        await(mapOf(client).put("first", ""));
+        final HeldLock held = await(request(client));
+        cluster.pause(client.node().orElseThrow().value(), Duration.ofSeconds(5));
+        final CompletionStage<Place> write = mapOf(client).put("of another thread", "");
+
+        held.close();
+
+        assertThat(await(write)).isNotNull();
+    }
+
+    @SimulatedTest(
             seeds = 2,
             totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
     void shouldBeginALongJobOnlyOnce(final SimulatedCluster given) {
