@@ -366,7 +366,7 @@ final class HttpTransport extends RealTimeTransport {
 
     private final Supplier<String> token;
 
-    private final Senders senders = new Senders(IDLE_S);
+    private final Senders senders = new Senders();
     private volatile boolean isClosed;
 
     HttpTransport(

@@ -5,6 +5,8 @@
 package io.totemic.client;
 
 import io.totemic.async.DaemonThreads;
+import io.totemic.client.wire.ThreadStarter;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -25,22 +27,21 @@ final class Senders implements Executor {
     /** Set only while the thread passes an answer on, which never blocks. */
     private static final ThreadLocal<Next> NEXT = new ThreadLocal<>();
 
-    private final Executor threads;
+    private static final long IDLE_S = 5;
 
-    Senders(final long idleS) {
-        threads = new ThreadPoolExecutor(
-                0,
-                Integer.MAX_VALUE,
-                idleS,
-                TimeUnit.SECONDS,
-                new SynchronousQueue<>(),
-                new DaemonThreads("totemic-client-sender"));
-    }
+    /** The clients of a process share these threads, so that a burst of calls seldom needs new ones. */
+    private static final BlockingQueue<Runnable> IDLE_THREADS = new SynchronousQueue<>();
+
+    private static final Executor THREADS = new ThreadPoolExecutor(
+            0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, IDLE_THREADS, new DaemonThreads("totemic-client-sender"));
+    private static final ThreadStarter STARTER = new ThreadStarter("totemic-client-sender-starter");
 
     /** Runs the task on a thread of its own. */
     @Override
     public void execute(final Runnable task) {
-        threads.execute(task);
+        if (!IDLE_THREADS.offer(task)) {
+            STARTER.pass(task, THREADS);
+        }
     }
 
     /** Makes an exchange, which may block, and then passes its result on. */
@@ -54,7 +55,7 @@ final class Senders implements Executor {
         if (own != null && own.task == null) {
             own.task = task;
         } else {
-            threads.execute(() -> runFrom(task));
+            execute(() -> runFrom(task));
         }
     }
 

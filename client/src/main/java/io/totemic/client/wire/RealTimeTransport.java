@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 /** The clock and threads of a real client. All threads end by themselves when they are idle. */
 @InternalApi
 public abstract class RealTimeTransport implements Transport {
-    protected static final long IDLE_S = 5;
+    private static final long IDLE_S = 5;
 
     private static final int CALLBACK_THREADS = 32;
     private static final int CALLBACK_THREADS_MAX = 256;
@@ -25,7 +25,9 @@ public abstract class RealTimeTransport implements Transport {
     /** Nearly all timers are cancelled long before they are due, so one thread for all clients seldom wakes. */
     private static final ScheduledThreadPoolExecutor TIMERS = newTimers();
 
-    private final Executor callbacks;
+    private static final ThreadStarter STARTER = new ThreadStarter("totemic-client-callback-starter");
+
+    private final ForkJoinPool callbacks;
 
     protected RealTimeTransport() {
         callbacks = callbackPool(Thread.currentThread().getContextClassLoader());
@@ -40,7 +42,7 @@ public abstract class RealTimeTransport implements Transport {
     }
 
     /** This kind of pool adds a thread when a callback waits for another future. */
-    private static Executor callbackPool(final ClassLoader loader) {
+    private static ForkJoinPool callbackPool(final ClassLoader loader) {
         final ForkJoinPool.ForkJoinWorkerThreadFactory threads = pool -> {
             final ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
             thread.setName("totemic-client-callback");
@@ -73,7 +75,15 @@ public abstract class RealTimeTransport implements Transport {
 
     @Override
     public final Executor callbacks() {
-        return callbacks;
+        return this::callBack;
+    }
+
+    private void callBack(final Runnable task) {
+        if (callbacks.getActiveThreadCount() < callbacks.getPoolSize()) {
+            callbacks.execute(task);
+        } else {
+            STARTER.pass(task, callbacks);
+        }
     }
 
     @Override
