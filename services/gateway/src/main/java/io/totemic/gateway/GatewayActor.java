@@ -116,7 +116,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
         StateTypes.ALL.forEach(type -> type.requests(clock).ifPresent(requests -> types.put(type.kind(), requests)));
         states = new States(node, keeping, types);
-        watches = new Watches(states, state -> self.tell(new GatewaySignal.StateChanged(state)));
+        watches = new Watches(states::follow, state -> self.tell(new GatewaySignal.StateChanged(state)));
 
         stateCalls = new StateCalls(types, running, NodeServices.of(node).registry());
         resumptions = new Resumptions(node, states, types);

@@ -39,7 +39,12 @@ final class Watches {
         private Place notedAt = Place.NONE;
     }
 
-    private final States states;
+    /** See {@link States#follow}. */
+    interface Source {
+        Optional<Followed> follow(StateName state, Runnable onChanged);
+    }
+
+    private final Source states;
     private final Consumer<StateName> onChanged;
     private final Map<StateName, OfState> byState = new LinkedHashMap<>();
 
@@ -50,7 +55,7 @@ final class Watches {
     private long bytes;
 
     /** {@code onChanged} receives the name of a state on any thread, and must lead to {@link #collect}. */
-    Watches(final States states, final Consumer<StateName> onChanged) {
+    Watches(final Source states, final Consumer<StateName> onChanged) {
         this.states = states;
         this.onChanged = onChanged;
     }

@@ -37,6 +37,7 @@ import io.totemic.topic.From;
 import io.totemic.topic.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -144,11 +145,14 @@ final class LastingSessionTest {
         final Topic<Integer> topic = cluster.client(1, 2, 3).totemic().topic("numbers", Integer.class);
         final List<Integer> told = new ArrayList<>();
         final List<CompletionStage<Place>> writes = new ArrayList<>();
+        final List<Duration> waits = new ArrayList<>();
         final AtomicBoolean isWriting = new AtomicBoolean(true);
         topic.subscribe(From.oldest(), "", (place, key, value) -> told.add(value));
         cluster.every(Duration.ofMillis(70), () -> {
             if (isWriting.get()) {
-                writes.add(topic.publish("", writes.size()));
+                final Duration calledAt = cluster.now();
+                writes.add(topic.publish("", writes.size())
+                        .whenComplete((place, failure) -> waits.add(cluster.now().minus(calledAt))));
             }
         });
 
@@ -158,6 +162,7 @@ final class LastingSessionTest {
         assertThat(writes.stream().map(this::await)).isSorted();
         cluster.runFor(SOON);
         assertThat(told).isEqualTo(IntStream.range(0, writes.size()).boxed().toList());
+        assertThat(Collections.max(waits)).isLessThan(Duration.ofSeconds(3));
     }
 
     @SimulatedTest(

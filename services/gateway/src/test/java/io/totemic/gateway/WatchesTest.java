@@ -1,0 +1,38 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.wire.StateName;
+import io.totemic.map.data.Bytes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+final class WatchesTest {
+
+    @Test
+    void shouldLookForAnAbsentStateOnlyWhenSomeStateHasBeenOpened() {
+        final List<StateName> sought = new ArrayList<>();
+        final Watches watches = new Watches(
+                (state, onChanged) -> {
+                    sought.add(state);
+                    return Optional.empty();
+                },
+                state -> {});
+        final StateName absent = StateName.parse("map/absent");
+        watches.add(new Watches.Watch(null, 1, absent, Bytes.of(new byte[1]), false));
+        sought.clear();
+
+        watches.onTick(0);
+        assertThat(sought).isEmpty();
+
+        watches.onTick(1);
+        watches.onTick(1);
+        assertThat(sought).containsExactly(absent);
+    }
+}
