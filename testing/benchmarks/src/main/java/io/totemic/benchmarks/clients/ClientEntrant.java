@@ -31,16 +31,22 @@ final class ClientEntrant implements Entrant {
     private final Supplier<Cluster> newCluster;
     private final List<String> servers;
     private final Timing timing;
+    private final List<Calls> measured;
     private Optional<Path> otherBuild = Optional.empty();
     private Cluster cluster;
     private NodeProcess load;
 
     ClientEntrant(
-            final Setup setup, final Supplier<Cluster> newCluster, final List<String> servers, final Timing timing) {
+            final Setup setup,
+            final Supplier<Cluster> newCluster,
+            final List<String> servers,
+            final Timing timing,
+            final List<Calls> measured) {
         this.setup = setup;
         this.newCluster = newCluster;
         this.servers = servers;
         this.timing = timing;
+        this.measured = measured;
     }
 
     /** With the clients of the build in that directory. */
@@ -82,7 +88,7 @@ final class ClientEntrant implements Entrant {
         final List<Long> pids = Stream.concat(cluster.processes().stream(), Stream.of(load))
                 .map(NodeProcess::pid)
                 .toList();
-        for (final Calls calls : Calls.values()) {
+        for (final Calls calls : measured) {
             load.ask("OPEN " + calls, "OPENED");
             timing.warmUp(pids, () -> measure(calls));
             figures.accept(calls.label, measure(calls));

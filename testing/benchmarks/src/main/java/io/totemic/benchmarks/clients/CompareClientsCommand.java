@@ -41,6 +41,9 @@ public final class CompareClientsCommand extends Scenario {
             description = "Who takes turns; by default ${DEFAULT-VALUE}.")
     private Set<Setup> setups;
 
+    @Option(names = "--calls", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default all.")
+    private List<Calls> measured = List.of(Calls.values());
+
     @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build, in place of etcd.")
     private String commit;
 
@@ -92,7 +95,7 @@ public final class CompareClientsCommand extends Scenario {
         }
         final Samples samples =
                 Samples.take(setups.stream().map(this::entrantOf).toList(), rounds, Writer.nullWriter(), report());
-        for (final Calls calls : Calls.values()) {
+        for (final Calls calls : measured) {
             setups.forEach(setup ->
                     report().row("%-44s %-42s %s", calls.label, setup.label, samples.of(setup.label, calls.label)));
         }
@@ -111,12 +114,13 @@ public final class CompareClientsCommand extends Scenario {
                         Setup.TOTEMIC,
                         () -> new KeeperRing(beside).ofBuild(home),
                         KeeperRing.servers(beside),
-                        new Timing(warmUpS, seconds))
+                        new Timing(warmUpS, seconds),
+                        measured)
                 .ofBuild(home);
         final Samples samples =
                 Samples.take(List.of(entrantOf(Setup.TOTEMIC), other), rounds, Writer.nullWriter(), report());
         final RivalTable table = new RivalTable().of(samples, Setup.TOTEMIC.label, List.of(other.name()));
-        for (final Calls calls : Calls.values()) {
+        for (final Calls calls : measured) {
             table.rate(calls.label, calls.label);
         }
         System.out.println("\n" + table);
@@ -125,18 +129,23 @@ public final class CompareClientsCommand extends Scenario {
     private Entrant entrantOf(final Setup setup) {
         final Timing timing = new Timing(warmUpS, seconds);
         if (setup == Setup.TOTEMIC) {
-            return new ClientEntrant(setup, () -> new KeeperRing(options), KeeperRing.servers(options), timing);
+            return new ClientEntrant(
+                    setup, () -> new KeeperRing(options), KeeperRing.servers(options), timing, measured);
         }
         // Each server has two ports, and the keepers have the first ones.
         final int port = options.httpPort(1)
                 + 2 * EtcdServers.NODES * (1 + List.copyOf(setups).indexOf(setup));
         return new ClientEntrant(
-                setup, () -> new EtcdServers(etcd, port, options.isKept()), EtcdServers.servers(port), timing);
+                setup,
+                () -> new EtcdServers(etcd, port, options.isKept()),
+                EtcdServers.servers(port),
+                timing,
+                measured);
     }
 
     private void compare(final Samples samples, final List<String> peers) {
         final RivalTable table = new RivalTable().of(samples, Setup.TOTEMIC.label, peers);
-        for (final Calls calls : Calls.values()) {
+        for (final Calls calls : measured) {
             table.rate(calls.label, calls.label);
             final double ours = samples.of(Setup.TOTEMIC.label, calls.label).middle();
             final double theirs = samples.of(samples.best(peers, calls.label, true), calls.label)
