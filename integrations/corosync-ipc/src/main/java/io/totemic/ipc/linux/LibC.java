@@ -35,6 +35,7 @@ final class LibC {
     static final long SIG_DFL = 0;
     static final int MCL_CURRENT_AND_FUTURE = 3;
     static final int MCL_ONFAULT = 4;
+    static final int PRIO_PROCESS = 0;
 
     static {
         Native.register(LibC.class, "c");
@@ -89,6 +90,10 @@ final class LibC {
     static native String gnu_get_libc_version();
 
     static native int geteuid();
+
+    static native int getpriority(int kind, int id);
+
+    static native int setpriority(int kind, int id, int nice);
 
     static native int ioctl(int descriptor, long request, long argument);
 

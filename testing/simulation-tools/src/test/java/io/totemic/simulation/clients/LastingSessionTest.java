@@ -152,7 +152,8 @@ final class LastingSessionTest {
             if (isWriting.get()) {
                 final Duration calledAt = cluster.now();
                 writes.add(topic.publish("", writes.size())
-                        .whenComplete((place, failure) -> waits.add(cluster.now().minus(calledAt))));
+                        .whenComplete(
+                                (place, failure) -> waits.add(cluster.now().minus(calledAt))));
             }
         });
 

@@ -77,7 +77,7 @@ public final class Crowd {
     /** Stops the driver, and claims that no client has lost anything. */
     static void check(final NodeProcess crowd, final int clients, final Report report) throws InterruptedException {
         final NodeProcess.Line end = crowd.ask("STOP", "STOPPED");
-        report.claim(crowd.count("FAILED") == 0, "%s calls have failed", summaryOf(crowd, "FAILED"));
+        report.claim(crowd.count("FAILED") == 0, "failed calls: %s", summaryOf(crowd, "FAILED"));
         report.claim(end.number(0) == clients, "%d of %d clients still hold their locks", end.number(0), clients);
         report.claim(end.number(1) == 0, "%d watchers have missed the last value of their entries", end.number(1));
         report.claim(
@@ -89,7 +89,7 @@ public final class Crowd {
 
     /** How many locks have been without a lease for a moment, and why. */
     static String suspensions(final NodeProcess crowd) {
-        return summaryOf(crowd, "SUSPENDED") + " locks were suspended";
+        return "suspended locks: " + summaryOf(crowd, "SUSPENDED");
     }
 
     private static String summaryOf(final NodeProcess crowd, final String kind) {
