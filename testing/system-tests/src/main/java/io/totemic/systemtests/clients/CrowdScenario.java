@@ -86,7 +86,7 @@ public final class CrowdScenario extends Scenario {
         report().claim(ring.formations() == formations, "the ring has stayed");
     }
 
-    private static long troublesOf(final NodeProcess crowd) {
+    private static int troublesOf(final NodeProcess crowd) {
         return crowd.count("FAILED") + crowd.count("SUSPENDED");
     }
 
