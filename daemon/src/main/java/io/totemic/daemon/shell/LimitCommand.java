@@ -75,8 +75,12 @@ public final class LimitCommand extends EntryCommand {
         final String rule = option + " is " + text + ", must be a positive amount such as " + example;
         try {
             final long amount = reader.applyAsLong(ConfigFactory.parseMap(Map.of("it", text)));
-            if (amount <= 0 || amount > Integer.MAX_VALUE) {
+            if (amount <= 0) {
                 throw new IllegalArgumentException(rule);
+            }
+            if (amount > Integer.MAX_VALUE) {
+                throw new IllegalArgumentException(option + " is " + text + ", which is too much. A state has at most"
+                        + " 1GiB, and a topic at most " + Integer.MAX_VALUE + " events or seconds");
             }
             return (int) amount;
         } catch (final ConfigException unreadable) {
