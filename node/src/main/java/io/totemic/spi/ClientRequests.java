@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Answers the calls of clients to the states of one type. Part of the actor of a gateway. */
@@ -33,6 +34,12 @@ public interface ClientRequests {
     record Running(CompletionStage<? extends Answer> answer, Future<?> interest) {
         public static Running of(final CompletionStage<? extends Answer> answer) {
             return new Running(answer, answer.toCompletableFuture());
+        }
+
+        /** A call whose work outlives the interest for a moment, in which it says what has become of the call. */
+        public static Running untilVerdict(final Function<Future<?>, CompletionStage<?>> work) {
+            final Future<?> interest = new CompletableFuture<Void>();
+            return new Running(work.apply(interest).thenApply(done -> new Answer.Done()), interest);
         }
 
         public static Running of(final Answer answer) {

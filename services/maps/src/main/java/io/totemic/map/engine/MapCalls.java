@@ -40,6 +40,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -194,6 +195,11 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
 
     @Override
     public Reply<Done> destroy() {
+        return destroy(own -> own);
+    }
+
+    /** {@code interestOf} is given the reply, and says what ends the attempts. */
+    Reply<Done> destroy(final UnaryOperator<Reply<?>> interestOf) {
         final PendingCalls.Fallback<Done> failing = PendingCalls.notDone(Reason.UNKNOWN);
         return pending.call(
                 0,
@@ -201,8 +207,8 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
                         cause != PendingCalls.Cause.FULL && pending.hasEndedAs(ServiceEnd.Kind.DESTROYED)
                                 ? Done.getInstance()
                                 : failing.of(cause, explanation),
-                call -> actor.tell(
-                        new MapSignal.Destroy<>(call.reply(), answer -> call.answer(() -> doneOrThrow(answer)))));
+                call -> actor.tell(new MapSignal.Destroy<>(
+                        interestOf.apply(call.reply()), answer -> call.answer(() -> doneOrThrow(answer)))));
     }
 
     private static Done doneOrThrow(final ReplicatedStateMachine.Answer<Void> answer) {

@@ -80,9 +80,7 @@ final class ProxyMap {
     }
 
     CompletionStage<?> destroy(final Reply<?> interest) {
-        final Reply<?> destroyed = calls.destroy();
-        interest.onAbandoned(() -> destroyed.cancel(false));
-        return destroyed;
+        return calls.destroy(own -> interest);
     }
 
     /** Removes ephemeral entries of a session that has ended. Repeat this until it completes with true. */

@@ -42,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -299,6 +300,10 @@ public final class ProxyQueue implements QueueStore, OpenState {
     @Override
     public CompletionStage<?> destroy() {
         return replica.destroy();
+    }
+
+    CompletionStage<Void> destroy(final Future<?> interest) {
+        return replica.destroy(interest);
     }
 
     @Override

@@ -48,6 +48,9 @@ final class QueueRequests implements ClientRequests {
 
     private Running make(
             final Call.ToState call, final ProxyQueue queue, final Session session, final Optional<GuestCall> guest) {
+        if (call instanceof Call.DestroyQueue) {
+            return Running.untilVerdict(queue::destroy);
+        }
         if (!(call instanceof Call.Consume consume)) {
             return Running.of(answer(call, queue, guest));
         }
@@ -97,12 +100,10 @@ final class QueueRequests implements ClientRequests {
             return queue.change(retry.id(), new QueueCommand.Retry(retry.id()), guest)
                     .thenApply(Answer.Effect::of);
         }
-        if (call instanceof Call.CountJobs count) {
-            return queue.survey(count.deadAfter(), count.repeatedAfter())
-                    .thenApply(survey -> new Answer.Counts(
-                            survey.counts(), survey.dead(), count.repeatedAfter() == null ? null : survey.repeated()));
-        }
-        return queue.destroy().thenApply(done -> new Answer.Done());
+        final Call.CountJobs count = (Call.CountJobs) call;
+        return queue.survey(count.deadAfter(), count.repeatedAfter())
+                .thenApply(survey -> new Answer.Counts(
+                        survey.counts(), survey.dead(), count.repeatedAfter() == null ? null : survey.repeated()));
     }
 
     private Map<Long, SessionConsumer> consumersOf(final Session session) {

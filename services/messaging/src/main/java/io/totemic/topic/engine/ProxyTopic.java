@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
@@ -234,6 +235,10 @@ public final class ProxyTopic implements TopicStore, OpenState {
     @Override
     public CompletionStage<Void> destroy() {
         return replica.destroy();
+    }
+
+    CompletionStage<Void> destroy(final Future<?> interest) {
+        return replica.destroy(interest);
     }
 
     @Override

@@ -26,12 +26,18 @@ final class TopicRequests implements ClientRequests {
 
     @Override
     public Running make(final Call.ToState call, final OpenState state, final Session session) {
-        return Running.of(answer(call, (ProxyTopic) state, Optional.empty()));
+        return make(call, (ProxyTopic) state, Optional.empty());
     }
 
     @Override
     public Running make(final Call.ToState call, final OpenState state, final Session session, final GuestCall guest) {
-        return Running.of(answer(call, (ProxyTopic) state, Optional.of(guest)));
+        return make(call, (ProxyTopic) state, Optional.of(guest));
+    }
+
+    private static Running make(final Call call, final ProxyTopic topic, final Optional<GuestCall> guest) {
+        return call instanceof Call.DestroyTopic
+                ? Running.untilVerdict(topic::destroy)
+                : Running.of(answer(call, topic, guest));
     }
 
     @Override
@@ -59,8 +65,6 @@ final class TopicRequests implements ClientRequests {
         if (call instanceof Call.ReadEvents read) {
             return topic.read(read.start(), StoredEvent.keyOf(read.prefix())).thenApply(Answer.Events::of);
         }
-        return call instanceof Call.DestroyTopic
-                ? topic.destroy().thenApply(done -> new Answer.Done())
-                : topic.lastPlace().thenApply(Answer.AtPlace::new);
+        return topic.lastPlace().thenApply(Answer.AtPlace::new);
     }
 }

@@ -23,6 +23,7 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -146,6 +147,11 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     /** Erases the state on all nodes, and closes it there. */
     public CompletionStage<Void> destroy() {
         return call(0, ReplicaSignal.CallDestroy::new);
+    }
+
+    /** The same until {@code interest} is complete. The result then says whether anything may have been erased. */
+    public CompletionStage<Void> destroy(final Future<?> interest) {
+        return call(0, (own, client) -> new ReplicaSignal.CallDestroy<>(interest, client));
     }
 
     /** The replica stops when other nodes have the state. */

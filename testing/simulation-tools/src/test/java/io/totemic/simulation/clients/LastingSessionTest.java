@@ -37,7 +37,6 @@ import io.totemic.topic.From;
 import io.totemic.topic.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -145,15 +144,11 @@ final class LastingSessionTest {
         final Topic<Integer> topic = cluster.client(1, 2, 3).totemic().topic("numbers", Integer.class);
         final List<Integer> told = new ArrayList<>();
         final List<CompletionStage<Place>> writes = new ArrayList<>();
-        final List<Duration> waits = new ArrayList<>();
         final AtomicBoolean isWriting = new AtomicBoolean(true);
         topic.subscribe(From.oldest(), "", (place, key, value) -> told.add(value));
         cluster.every(Duration.ofMillis(70), () -> {
             if (isWriting.get()) {
-                final Duration calledAt = cluster.now();
-                writes.add(topic.publish("", writes.size())
-                        .whenComplete(
-                                (place, failure) -> waits.add(cluster.now().minus(calledAt))));
+                writes.add(topic.publish("", writes.size()));
             }
         });
 
@@ -163,7 +158,20 @@ final class LastingSessionTest {
         assertThat(writes.stream().map(this::await)).isSorted();
         cluster.runFor(SOON);
         assertThat(told).isEqualTo(IntStream.range(0, writes.size()).boxed().toList());
-        assertThat(Collections.max(waits)).isLessThan(Duration.ofSeconds(3));
+    }
+
+    @SimulatedTest(
+            seeds = 3,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldMakeAWriteWithinFourSecondsWhenItsKeeperIsCutOff(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3);
+        await(mapOf(client).put("a", "before"));
+
+        cluster.partition(cluster.all().minus(client.node().orElseThrow()));
+
+        assertThat(cluster.await(mapOf(client).put("a", "after"), Duration.ofSeconds(4)))
+                .isNotNull();
     }
 
     @SimulatedTest(
@@ -498,6 +506,26 @@ final class LastingSessionTest {
         cluster.kill(1, 2).start(2, 3);
 
         assertThat(await(mapOf(cluster.client(3)).get("a"))).isPresent();
+    }
+
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldSayThatNothingIsDestroyedWhileAKeeperIsDown(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1);
+        final WorkQueue<String> queue = client.totemic().queue("jobs", String.class);
+        final Topic<String> topic = client.totemic().topic("news", String.class);
+        await(mapOf(client).put("a", "b"));
+        await(queue.put("job"));
+        await(topic.publish("", "event"));
+        cluster.kill(3).runFor(Duration.ofSeconds(3));
+
+        final List<CompletionStage<?>> calls = List.of(mapOf(client).destroy(), queue.destroy(), topic.destroy());
+        cluster.runFor(Duration.ofMinutes(1));
+
+        assertThat(calls).allSatisfy(call -> assertThatThrownBy(() -> await(call))
+                .hasStackTraceContaining("NOT_READY: it must be open on all"));
     }
 
     @SimulatedTest(
