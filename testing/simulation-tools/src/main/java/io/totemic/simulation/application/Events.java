@@ -9,6 +9,7 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
 import io.totemic.topic.TopicListener;
+import io.totemic.topic.TopicSettings;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
  * event, and the places that a subscriber sees must grow.
  */
 final class Events implements Workload {
+    /** With a size of its own, a topic does not give way in a small budget, and must keep every event. */
+    static final TopicSettings<String> SETTINGS = TopicSettings.of(String.class).withMaxBytes(8L << 20);
+
     private static final String TOPIC = "news";
 
     private final Stage stage;
@@ -71,6 +75,10 @@ final class Events implements Workload {
     public Worker open(final Instance instance) {
         final Topic<String> topic = instance.topic(TOPIC);
         topics.put(instance, topic);
+        if (stage.setup().hasOnlyKeepers() && stage.setup().hasSmallBudget()) {
+            // The topics of nodes have this size from the start.
+            final var unused = topic.setRetention(SETTINGS);
+        }
         topic.subscribe(From.now(), "", new Subscriber(instance, name -> {}));
         final Pace pace = new Pace(stage, events);
         return () -> {

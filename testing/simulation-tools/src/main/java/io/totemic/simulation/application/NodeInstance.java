@@ -20,7 +20,6 @@ import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.Topic;
-import io.totemic.topic.TopicSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -120,10 +119,6 @@ final class NodeInstance extends Instance {
 
     @Override
     Topic<String> topic(final String name) {
-        return ReplicatedTopic.open(
-                totemic,
-                name,
-                // With a size of its own, the topic does not give way in a small budget, and must keep every event.
-                TopicSettings.of(String.class).withMaxBytes(8L << 20).durable());
+        return ReplicatedTopic.open(totemic, name, Events.SETTINGS.durable());
     }
 }

@@ -108,4 +108,10 @@ final class ApplicationHistoryTest {
     void shouldSendNoWriteThatWasHeldBackWhenALeavingNodeHandsItsOfficeOver() {
         assertHolds(4, 756493719092L);
     }
+
+    /** The topic that clients had created gave way in a small budget, because nobody had given it a size. */
+    @Test
+    void shouldKeepAllEventsOfATopicToWhichAClientHasGivenASize() {
+        assertHolds(4, 339073246653L);
+    }
 }
