@@ -53,6 +53,7 @@ public final class CallHeadTarget implements FuzzTarget {
 
     @Override
     public AllocationBound bound() {
-        return new AllocationBound(64 * 1024, 400);
+        // Nearly all of this is for the checks above, and for Pekko's parser of the target.
+        return new AllocationBound(256 * 1024, 400);
     }
 }
