@@ -54,11 +54,17 @@ final class Occupancy {
         }
     }
 
-    private record GivingWay(Standing standing, long quietNs) {}
+    private record GivingWay(Standing standing, long quietNs, boolean sparesClients) {
+        GivingWay(final Standing standing, final long quietNs) {
+            this(standing, quietNs, false);
+        }
+    }
 
     private static final List<GivingWay> GIVING_WAY = List.of(
             new GivingWay(Standing.STRANGER, RECENT_NS),
             new GivingWay(Standing.IDLE, RECENT_NS),
+            // Otherwise requests that never end would push out each probe before its first byte is read.
+            new GivingWay(Standing.ANSWERING, RECENT_NS, true),
             new GivingWay(Standing.STRANGER, 0),
             new GivingWay(Standing.ANSWERING, 0),
             new GivingWay(Standing.IDLE, 0));
@@ -142,7 +148,7 @@ final class Occupancy {
         final long nowNs = clock.getAsLong();
         return GIVING_WAY.stream()
                 .flatMap(way -> ranks.get(way.standing).rooms.stream()
-                        .filter(room -> !room.equals(needy))
+                        .filter(room -> !room.equals(needy) && !(way.sparesClients && room.hasShownToken))
                         .limit(1)
                         .filter(room -> nowNs - room.sinceNs >= way.quietNs))
                 .findFirst();

@@ -43,6 +43,17 @@ final class OccupancyTest {
     }
 
     @Test
+    void shouldCloseTheStalledRequestOfAStrangerBeforeANewConnection() {
+        server = new Occupancy(budget, 3, () -> nowNs);
+        admitClient("slow upload of a client").onRequest();
+        admit("half a body").onRequest();
+        nowNs += SECOND_NS;
+        admit("probe");
+        admit("next");
+        assertThat(closed).containsExactly("half a body");
+    }
+
+    @Test
     void shouldCloseQuietStrangersBeforeTheIdleConnectionsOfClients() {
         admitClient("client");
         admit("stranger");
