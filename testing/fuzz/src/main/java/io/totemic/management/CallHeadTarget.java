@@ -54,6 +54,6 @@ public final class CallHeadTarget implements FuzzTarget {
     @Override
     public AllocationBound bound() {
         // Nearly all of this is for the checks above, and for Pekko's parser of the target.
-        return new AllocationBound(256 * 1024, 400);
+        return new AllocationBound(64 * 1024, 2_000);
     }
 }
