@@ -58,7 +58,7 @@ final class Attachment {
         /** Comes before the rest of the status, and also from a node that is leaving. */
         void onQuiet(List<Answer.Quiet> times);
 
-        /** A node has answered, but cannot give leases. */
+        /** A node has answered, but cannot give leases, or not in time. */
         void onClusterFault();
 
         /** This state has nothing of the session any more. */
@@ -260,6 +260,9 @@ final class Attachment {
 
     void onStatus(final Answer.Status status, final long sentNs) {
         Optional.ofNullable(session).ifPresent(present -> present.wakeConsumers(status));
+        if (Boolean.TRUE.equals(status.overloaded())) {
+            listener.onClusterFault();
+        }
         listener.onStatus(status, sentNs, isAfterGap);
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A node that grants a lease of a second once, and never renews it. */
+/** A node that grants a lease of a second once, and renews it only if a test says so. */
 final class ClientLocksTest {
 
     private final PlayedNode node = new PlayedNode(Call.VERSION);
@@ -106,5 +107,37 @@ final class ClientLocksTest {
 
         assertThat(attempt)
                 .isCompletedWithValueMatching(result -> ((Acquisition.NotGranted) result).reason() == reason);
+    }
+
+    /** Each lease ends two seconds before the next one arrives. */
+    private void renewTooSeldom() {
+        final long id = node.received(Call.Acquire.class).get(0).id();
+        for (int round = 0; round < 10; round++) {
+            node.runFor(Duration.ofMillis(2_500));
+            node.leases = List.of(new Answer.Lock(id, Answer.LockState.GRANTED, new Place(1, 1), 1_000, null));
+            node.runFor(Duration.ofMillis(500));
+            node.leases = List.of();
+        }
+    }
+
+    @Test
+    void shouldGiveUpALockWhoseLeasesKeepLapsing() {
+        final var lost = lock().whenLost();
+
+        renewTooSeldom();
+
+        assertThat(lost).isCompleted();
+    }
+
+    @Test
+    void shouldKeepALockWhoseLeasesLapseBecauseTheNodeIsOverloaded() {
+        final HeldLock held = lock();
+        final var lost = held.whenLost();
+        node.overloaded = true;
+
+        renewTooSeldom();
+
+        assertThat(lost).isNotDone();
+        assertThat(held.isHeld()).isTrue();
     }
 }

@@ -44,6 +44,11 @@ final class PlayedNode implements Transport {
 
     List<Long> due;
 
+    /** What else the answers to heartbeats say. */
+    List<Answer.Lock> leases = List.of();
+
+    Boolean overloaded;
+
     /** Whether {@link #answers} decides about sessions too. */
     boolean isFull;
 
@@ -114,7 +119,7 @@ final class PlayedNode implements Transport {
     private Answer answer(final Call call) {
         if (call instanceof Call.Heartbeat beat) {
             heartbeat = beat;
-            return new Answer.Status(++lastStatus, true, false, List.of(), List.of(), List.of(), null, null, due);
+            return new Answer.Status(++lastStatus, true, false, leases, List.of(), List.of(), null, null, due, overloaded);
         }
         received.add(call);
         return call instanceof Call.OpenSession && !isFull

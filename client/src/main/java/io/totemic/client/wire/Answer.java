@@ -118,6 +118,7 @@ public interface Answer {
      * @param unserved the states of a lasting session that do not serve on this node; null for none
      * @param lost the states that no longer have anything of that session; null for none
      * @param consumers those that should ask for their news; null for none
+     * @param overloaded true if the node itself has lately been slow enough to delay leases; otherwise null
      */
     record Status(
             long number,
@@ -128,7 +129,8 @@ public interface Answer {
             List<Quiet> quiet,
             List<StateName> unserved,
             List<StateName> lost,
-            List<Long> consumers)
+            List<Long> consumers,
+            Boolean overloaded)
             implements Answer {
 
         public Status {

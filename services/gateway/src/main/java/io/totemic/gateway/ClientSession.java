@@ -45,6 +45,9 @@ final class ClientSession {
     /** A call that is answered when its condition holds, or its time is over. */
     private record Parked(Question question, long untilNs, BooleanSupplier isReady, LongFunction<Answer> answerAt) {}
 
+    /** What a heartbeat tells the client about its node. {@code unserved} has the groups that do not serve there. */
+    record NodeCondition(boolean isServing, boolean isLeaving, boolean isOverloaded, Set<String> unserved) {}
+
     private record Heartbeat(Question question, long arrivedNs, long untilNs) {}
 
     final String id;
@@ -233,19 +236,15 @@ final class ClientSession {
         return !changes.isEmpty();
     }
 
-    /**
-     * Answers the calls that need not wait any longer. Each answer that may carry a lease prolongs the session.
-     *
-     * @param unserved the groups that do not serve on this node
-     */
-    void review(final boolean isServing, final boolean isLeaving, final Set<String> unserved, final long nowNs) {
+    /** Answers the calls that need not wait any longer. Each answer that may carry a lease prolongs the session. */
+    void review(final NodeCondition node, final long nowNs) {
         final Optional<String> end = endedBecause();
         if (end.isPresent()) {
             answerAll(new Answer.SessionEnded(end.get()));
             return;
         }
         for (final Parked call : parked) {
-            if (isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
+            if (node.isLeaving || nowNs - call.untilNs >= 0 || call.isReady.getAsBoolean()) {
                 call.question.answer(call.answerAt.apply(nowNs));
                 activeAtNs = call.question.call() instanceof Call.ToType ? activeAtNs : nowNs;
             }
@@ -253,28 +252,29 @@ final class ClientSession {
         parked.removeIf(call -> call.question.isAnswered());
         if (heartbeat != null
                 && (inboxes.takeAlarms()
-                        || isLeaving
+                        || node.isLeaving
                         || nowNs - heartbeat.untilNs >= 0
                         || hasLostState
-                        || (visits.isPresent() && !isServing)
+                        || (visits.isPresent() && !node.isServing)
                         || hasChanges()
                         || locks.values().stream().anyMatch(lock -> lock.hasNews(nowNs)))) {
             heartbeat.question.answer(new Answer.Status(
                     ++lastStatus,
-                    isServing,
-                    isLeaving,
+                    node.isServing,
+                    node.isLeaving,
                     locks.values().stream()
                             .map(lock -> lock.report(heartbeat.arrivedNs, nowNs))
                             .toList(),
                     takeChanges(),
-                    quietTimes.take(isLeaving, nowNs),
-                    visits.map(all -> statesIn(unserved, all))
+                    quietTimes.take(node.isLeaving, nowNs),
+                    visits.map(all -> statesIn(node.unserved, all))
                             .filter(all -> !all.isEmpty())
                             .orElse(null),
                     visits.map(all -> List.copyOf(all.lost()))
                             .filter(all -> !all.isEmpty())
                             .orElse(null),
-                    inboxes.due()));
+                    inboxes.due(),
+                    node.isOverloaded ? Boolean.TRUE : null));
             heartbeat = null;
             hasLostState = false;
             activeAtNs = nowNs;

@@ -71,6 +71,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final boolean expectsClients;
     private final States states;
     private final Watches watches;
+    private final Overload overload = new Overload();
     private final RunningCalls running = new RunningCalls();
     private final Map<StateKind, ClientRequests> types = new LinkedHashMap<>();
     private final StateCalls stateCalls;
@@ -181,12 +182,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && states.isIdle();
         if (!isIdle && !timers.isTimerActive(TICK)) {
             timers.startSingleTimer(TICK, new GatewaySignal.Tick(), TICK);
+            overload.expectTick(clock.nowNs() + TICK.toNanos());
         }
         shown = sessions.isEmpty() ? List.of() : shown;
         return isIdle && isClosed ? Behaviors.stopped() : this;
     }
 
     private void onTick(final long nowNs) {
+        overload.onTick(nowNs);
         stalledGroups = NodeServices.of(node).registry().stalledGroups();
         if (ticks++ % TICKS_PER_LOOK == 0) {
             unservedGroups = states.unservedGroups();
@@ -255,7 +258,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && !stalledGroups.isEmpty()
                 && (session.dependsOnAny(stalledGroups)
                         || types.values().stream().anyMatch(type -> type.dependsOnAny(session.ofTypes, stalledGroups)));
-        session.review(isServing() && !isBlocked, mustMove, unservedGroups, clock.nowNs());
+        final long nowNs = clock.nowNs();
+        session.review(
+                new ClientSession.NodeCondition(
+                        isServing() && !isBlocked, mustMove, overload.isPresent(nowNs), unservedGroups),
+                nowNs);
         if (mustMove && session.visits.isPresent()) {
             sessions.end(session, Visit.Ending.MOVED);
         }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.Test;
 final class ClientSessionTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final ClientSession.NodeCondition HEALTHY =
+            new ClientSession.NodeCondition(true, false, false, Set.of());
 
     private final ClientSession session = new ClientSession(
             "s",
@@ -56,13 +58,13 @@ final class ClientSessionTest {
     @Test
     void shouldHoldAHeartbeatBackForFiveSecondsAtMost() {
         final var answer = heartbeat(Long.MAX_VALUE);
-        session.review(true, false, Set.of(), 4 * SECOND_NS);
+        session.review(HEALTHY, 4 * SECOND_NS);
         assertThat(answer).isNotDone();
 
-        session.review(true, false, Set.of(), 5 * SECOND_NS);
+        session.review(HEALTHY, 5 * SECOND_NS);
         assertThat(answer)
                 .isCompletedWithValue(
-                        new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null));
+                        new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null));
     }
 
     @Test
@@ -80,7 +82,7 @@ final class ClientSessionTest {
         session.onChanged(watch(1), key, Place.NONE);
         session.onChanged(watch(2), Bytes.of(new byte[20_000]), Place.NONE);
         session.onChanged(watch(2), key, Place.NONE);
-        session.review(true, false, Set.of(), 0);
+        session.review(HEALTHY, 0);
 
         assertThat(((Answer.Status) answer.getNow(null)).changes())
                 .containsExactly(
@@ -90,7 +92,7 @@ final class ClientSessionTest {
     @Test
     void shouldNotLetAConsumerKeepASessionAlive() {
         final var answer = takeJobs();
-        session.review(true, false, Set.of(), 5 * SECOND_NS);
+        session.review(HEALTHY, 5 * SECOND_NS);
 
         assertThat(answer).isCompletedWithValue(new Answer.Done());
         assertThat(session.hasRunOut(9 * SECOND_NS)).isFalse();
@@ -103,5 +105,14 @@ final class ClientSessionTest {
         session.end(Visit.Ending.CLOSED);
 
         assertThat(answers).allMatch(answer -> answer.getNow(null) instanceof Answer.SessionEnded);
+    }
+
+    @Test
+    void shouldSayInAHeartbeatThatTheNodeIsOverloaded() {
+        final var answer = heartbeat(0);
+
+        session.review(new ClientSession.NodeCondition(true, false, true, Set.of()), 0);
+
+        assertThat(((Answer.Status) answer.join()).overloaded()).isTrue();
     }
 }
