@@ -191,7 +191,7 @@ final class ClientLocks extends ThreadLocks {
         lock.isAccepted = true;
         if (status.state() == Answer.LockState.GRANTED) {
             lock.onLease(status, sentNs);
-            noteLease(lock, status);
+            noteLease(lock, status, sentNs);
             if (lock.wasGranted() && waiting.remove(lock)) {
                 lock.session.addUser();
                 lock.outcome.complete(new Granted(lock));
@@ -203,13 +203,13 @@ final class ClientLocks extends ThreadLocks {
         }
     }
 
-    private void noteLease(final LeasedLock lock, final Answer.Lock status) {
+    private void noteLease(final LeasedLock lock, final Answer.Lock status, final long sentNs) {
         if (status.leaseMs() == 0) {
             gaps.clear();
         } else if (lock.grant() != 0) {
             gaps.onLease(loop.nowNs());
         } else if (!lock.isLost()) {
-            gaps.onLateLease(loop.nowNs(), lock.session.timeout);
+            gaps.onLateLease(sentNs, loop.nowNs(), lock.session.timeout);
             giveUpIfHopeless();
         }
     }

@@ -144,7 +144,10 @@ final class LastingHeartbeats implements Heartbeats {
                 Math.min(Math.max(OVERDUE_MIN.toNanos(), 2 * roundTripNs), ANSWERED_WITHIN.toNanos() / 2);
         final Duration patience = wait.plusNanos(overduePlusNs());
         cancelOverdue = loop.after(patience.plusNanos(overdueNs), this::onOverdue);
-        exchange = new Exchange(loop, line, List.of(call), patience.plus(ANSWERED_WITHIN), response -> {
+        // Giving a heartbeat up closes its connection, and an overloaded node has no time for another handshake. The
+        // search finds a way around a connection that is dead.
+        final Duration limit = call instanceof Call.Heartbeat ? session.timeout : ANSWERED_WITHIN;
+        exchange = new Exchange(loop, line, List.of(call), patience.plus(limit), response -> {
             if (turn == own) {
                 cancelOverdue.run();
                 if (response instanceof Transport.Answered) {

@@ -44,13 +44,18 @@ final class LeaseGaps {
         }
     }
 
-    /** A lease has arrived after its end. Each of those is a gap of its own. */
-    void onLateLease(final long nowNs, final Duration timeout) {
-        onLease(nowNs);
-        onGap(nowNs, timeout);
+    /**
+     * A lease has arrived after its end. That is a gap of its own, unless the client asked for the lease before the
+     * present gap began: then a single pause explains both.
+     */
+    void onLateLease(final long askedNs, final long nowNs, final Duration timeout) {
+        if (!isInGap || askedNs - lastNs >= 0) {
+            onLease(nowNs);
+            onGap(nowNs, timeout);
+        }
     }
 
-    /** A node has said that it cannot give a lease now. */
+    /** A node has said that it cannot give a lease now, or that it is overloaded. */
     void clear() {
         gaps = 0;
         unleasedNs = 0;

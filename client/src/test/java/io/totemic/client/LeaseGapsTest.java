@@ -49,4 +49,21 @@ final class LeaseGapsTest {
 
         assertThat(gaps.isHopeless(12 * S, TIMEOUT)).isFalse();
     }
+
+    @Test
+    void shouldCountOnePauseOnceAlthoughALeaseHasWaitedForItsEnd() {
+        gaps.onGap(S, TIMEOUT);
+        gaps.onLateLease(0, 8 * S, TIMEOUT);
+
+        assertThat(gaps.isHopeless(8 * S, TIMEOUT)).isFalse();
+    }
+
+    @Test
+    void shouldGiveUpWhenTheNextLeaseIsLateToo() {
+        gaps.onGap(S, TIMEOUT);
+        gaps.onLateLease(0, 3 * S, TIMEOUT);
+        gaps.onLateLease(3 * S, 6 * S, TIMEOUT);
+
+        assertThat(gaps.isHopeless(6 * S, TIMEOUT)).isTrue();
+    }
 }
