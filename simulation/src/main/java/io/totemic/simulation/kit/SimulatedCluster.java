@@ -520,7 +520,12 @@ public final class SimulatedCluster {
      * Clients get the long leases of keepers only from nodes that start after this call.
      */
     public SimulatedCluster keepOn(final int... nodes) {
-        nodes(nodes).forEach(node -> run.setClientLease(node, SystemConfig.CLIENT_LEASE_MS));
+        return keepOn(Duration.ofMillis(SystemConfig.CLIENT_LEASE_MS), nodes);
+    }
+
+    /** The same for keepers with this {@code totemic.client_lease}. */
+    public SimulatedCluster keepOn(final Duration clientLease, final int... nodes) {
+        nodes(nodes).forEach(node -> run.setClientLease(node, Math.toIntExact(clientLease.toMillis())));
         final Consumer<NodeId> keep = node -> {
             if (nodes(nodes).contains(node)) {
                 clients.startKeeper(node);

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.histories;
 
+import io.totemic.config.SystemConfig;
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Answer;
@@ -38,7 +39,7 @@ import java.util.stream.IntStream;
  * early, repeats each write, and gives up after its timeout. The nodes must not rely on that.
  *
  * <ul>
- *   <li>Nobody gets a lock during the client's lease.
+ *   <li>Nobody gets a lock during the client's lease, even if all nodes restart meanwhile.
  *   <li>A session that a node has taken over is not ended by its former node, and no write of that node lands.
  *   <li>The time of an orphan does not run while no node could take it over.
  * </ul>
@@ -51,6 +52,10 @@ final class MovesHistory implements History {
     private static final Duration BEAT = Duration.ofMillis(200);
     private static final Duration CALM = Duration.ofSeconds(5);
     private static final Duration LAST = Duration.ofMinutes(3);
+    private static final int RESTART = 2;
+
+    /** A lease of the default length is almost over before restarted nodes could grant anything. */
+    private static final Duration LONG_LEASE = Duration.ofSeconds(30);
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
@@ -82,7 +87,9 @@ final class MovesHistory implements History {
 
     @Override
     public List<String> run() {
-        cluster.keepOn(IntStream.rangeClosed(1, cluster.all().size()).toArray())
+        final int move = random.nextInt(4);
+        final Duration lease = move == RESTART ? LONG_LEASE : Duration.ofMillis(SystemConfig.CLIENT_LEASE_MS);
+        cluster.keepOn(lease, IntStream.rangeClosed(1, cluster.all().size()).toArray())
                 .start()
                 .awaitOneRing();
         cluster.all()
@@ -101,9 +108,10 @@ final class MovesHistory implements History {
                 mistakes.add("Exclusion: a lock has passed on during a lease");
             }
         });
-        switch (random.nextInt(3)) {
+        switch (move) {
             case 0 -> moveAtTheLastMoment();
             case 1 -> leaveAWriteBehind();
+            case RESTART -> outlastARestartOfAll();
             default -> returnAfterALossOfQuorum();
         }
         return List.copyOf(mistakes);
@@ -139,6 +147,17 @@ final class MovesHistory implements History {
         if (isWritten() != wasMade) {
             mistakes.add("Epochs: a write has landed after its client had moved");
         }
+    }
+
+    /** The new lock table knows nothing of the lease, which is as fresh as it can be. */
+    private void outlastARestartOfAll() {
+        count("restarts of all nodes");
+        open(Limits.SESSION_TIMEOUT_MAX);
+        beatFor(CALM);
+        cluster.all().forEach(node -> cluster.kill(node.value()));
+        cluster.start();
+        await(successor);
+        cluster.runFor(STEP);
     }
 
     private void returnAfterALossOfQuorum() {

@@ -48,6 +48,8 @@ final class ClientHistoryTest {
             return true;
         });
 
-        assertThat(counts).containsKeys("moves at the last moment", "writes left behind", "orphans without quorum");
+        assertThat(counts)
+                .containsKeys("moves at the last moment", "writes left behind", "orphans without quorum")
+                .containsKey("restarts of all nodes");
     }
 }
