@@ -56,13 +56,19 @@ final class RingFirst {
     private synchronized void look() {
         final long before = throttledPeriods;
         throttledPeriods = limit.throttledPeriods();
-        if (throttledPeriods > before && Host.missing().isEmpty()) {
+        if (throttledPeriods <= before) {
+            return;
+        }
+        final boolean canLower = Host.missing().isEmpty();
+        if (canLower) {
             lowerOthers(threads());
-            if (!hasWarned) {
-                hasWarned = true;
-                MAIN.warn("This node has reached the processor limit of its control group, and holds up the others"
-                        + " whenever it does. Its ring now comes before its clients: raise or remove the limit");
-            }
+        }
+        if (!hasWarned) {
+            hasWarned = true;
+            MAIN.warn(
+                    "This node has reached the processor limit of its control group, and holds up the others"
+                            + " whenever it does. {}: raise or remove the limit",
+                    canLower ? "Its ring now comes before its clients" : "The others may exclude it");
         }
     }
 
