@@ -94,7 +94,7 @@ final class LastingHeartbeats implements Heartbeats {
     public void start() {
         awaitExpiry();
         scout.onPlaced();
-        beat(true);
+        beat(usualWait());
     }
 
     @Override
@@ -175,8 +175,11 @@ final class LastingHeartbeats implements Heartbeats {
         search("it does not answer", true);
     }
 
-    private void beat(final boolean mayWait) {
-        final Duration wait = !mayWait ? Duration.ZERO : session.hasUsers() ? WAIT_OF_HOLDER : WAIT;
+    private Duration usualWait() {
+        return session.hasUsers() ? WAIT_OF_HOLDER : WAIT;
+    }
+
+    private void beat(final Duration wait) {
         send(session.line, session.heartbeat(wait), wait, (response, sentNs) -> {
             final Answer answer = Attachment.answerOf(response);
             if (answer instanceof Answer.Status status) {
@@ -184,7 +187,7 @@ final class LastingHeartbeats implements Heartbeats {
             } else if (answer instanceof Answer.SessionEnded ended) {
                 onEnded(ended);
             } else {
-                onTrouble(Attachment.explain(response), true);
+                onUnanswered(Attachment.explain(response));
             }
         });
     }
@@ -203,11 +206,11 @@ final class LastingHeartbeats implements Heartbeats {
             endSearch();
             searchDueNs = OptionalLong.empty();
             attachment.setServing(true);
-            beat(true);
+            beat(usualWait());
             scout.onHindered(Objects.requireNonNullElse(status.unserved(), List.of()));
         } else {
             attachment.onClusterFault();
-            onNotServing();
+            onNotServing(sentNs);
         }
         attachment.onStatus(status, sentNs);
         if (status.lost() != null && session.equals(attachment.session())) {
@@ -216,23 +219,34 @@ final class LastingHeartbeats implements Heartbeats {
         }
     }
 
-    private void onNotServing() {
+    /**
+     * The node answers the next heartbeat as soon as it serves again. If all clients kept asking instead, they would
+     * burden the nodes most while the ring changes.
+     */
+    private void onNotServing(final long sentNs) {
         final String why = "the node has no quorum";
-        if (searchDueNs.isEmpty()) {
+        final boolean isNews = searchDueNs.isEmpty();
+        if (isNews) {
             final Duration patience =
                     Collections.min(List.of(RING_CHANGE_MAX, session.timeout.dividedBy(RING_CHANGES_IN_TIMEOUT)));
             searchDueNs = OptionalLong.of(loop.nowNs()
                     + patience.plus(loop.transport.jitter(patience.dividedBy(2)))
                             .toNanos());
         }
-        if (search != null || loop.nowNs() - searchDueNs.getAsLong() >= 0) {
-            onTrouble(why, false);
-            return;
-        }
         attachment.setServing(false);
-        attachment.onObstacle(session.server, why);
-        scout.pause();
-        cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
+        final Duration untilSearch = Duration.ofNanos(searchDueNs.getAsLong() - loop.nowNs());
+        if (search != null || untilSearch.toMillis() <= 0) {
+            search(why, false);
+        } else {
+            attachment.onObstacle(session.server, why);
+            scout.pause();
+        }
+        final Duration wait = search == null ? Collections.min(List.of(WAIT_OF_HOLDER, untilSearch)) : WAIT_OF_HOLDER;
+        if (isNews || loop.nowNs() - sentNs >= Attachment.PAUSE.toNanos()) {
+            beat(wait);
+        } else {
+            cancelOverdue = loop.after(Attachment.PAUSE, () -> beat(wait));
+        }
     }
 
     private void onEnded(final Answer.SessionEnded ended) {
@@ -245,13 +259,13 @@ final class LastingHeartbeats implements Heartbeats {
     }
 
     /** The node may still recover before another one is found. */
-    private void onTrouble(final String why, final boolean isUnanswered) {
+    private void onUnanswered(final String why) {
         attachment.setServing(false);
-        search(why, isUnanswered);
+        search(why, true);
         // A balancer would pass one new connection after another to the nodes that are left, each with a handshake.
         // The search through the only server asks the client's own node too.
-        if (!isUnanswered || loop.transport.servers().size() > 1) {
-            cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(false));
+        if (loop.transport.servers().size() > 1) {
+            cancelOverdue = loop.after(Attachment.PAUSE.multipliedBy(2), () -> beat(Duration.ZERO));
         }
     }
 
@@ -311,7 +325,7 @@ final class LastingHeartbeats implements Heartbeats {
         session.onPlaced(at.server(), at.line(), opened);
         scout.onPlaced();
         // Only a heartbeat counts as contact. Otherwise a slow client could keep its locks by moving for ever.
-        beat(false);
+        beat(Duration.ZERO);
         attachment.onPlaced();
     }
 }

@@ -26,4 +26,16 @@ final class AttachmentTest {
         node.runFor(Duration.ofSeconds(7));
         assertThat(client.isReady()).isTrue();
     }
+
+    @Test
+    void shouldLetItsHeartbeatWaitOnANodeThatDoesNotServe() {
+        final PlayedNode played = new PlayedNode(Call.VERSION);
+        played.resumable = true;
+        played.isServing = false;
+        final var unused = TotemicClient.over(played);
+
+        played.runFor(Duration.ofMillis(1_050));
+
+        assertThat(played.heartbeat.waitMs()).isEqualTo(500);
+    }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.client;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -48,6 +48,10 @@ final class PlayedNode implements Transport {
     List<Answer.Lock> leases = List.of();
 
     Boolean overloaded;
+    boolean isServing = true;
+
+    /** True for sessions that outlive their node. */
+    Boolean resumable;
 
     /** Whether {@link #answers} decides about sessions too. */
     boolean isFull;
@@ -119,11 +123,12 @@ final class PlayedNode implements Transport {
     private Answer answer(final Call call) {
         if (call instanceof Call.Heartbeat beat) {
             heartbeat = beat;
-            return new Answer.Status(++lastStatus, true, false, leases, List.of(), List.of(), null, null, due, overloaded);
+            return new Answer.Status(
+                    ++lastStatus, isServing, false, leases, List.of(), List.of(), null, null, due, overloaded);
         }
         received.add(call);
         return call instanceof Call.OpenSession && !isFull
-                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, null)
+                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, resumable)
                 : answers.apply(call);
     }
 

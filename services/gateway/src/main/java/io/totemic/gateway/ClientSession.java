@@ -74,6 +74,7 @@ final class ClientSession {
     private final Inboxes inboxes;
     private final List<Parked> parked = new ArrayList<>();
     private Heartbeat heartbeat;
+    private boolean isToldServing = true;
     private boolean hasLostState;
     private long lastStatus;
     private long notedBytes;
@@ -255,7 +256,7 @@ final class ClientSession {
                         || node.isLeaving
                         || nowNs - heartbeat.untilNs >= 0
                         || hasLostState
-                        || (visits.isPresent() && !node.isServing)
+                        || (visits.isPresent() && node.isServing != isToldServing)
                         || hasChanges()
                         || locks.values().stream().anyMatch(lock -> lock.hasNews(nowNs)))) {
             heartbeat.question.answer(new Answer.Status(
@@ -276,6 +277,7 @@ final class ClientSession {
                     inboxes.due(),
                     node.isOverloaded ? Boolean.TRUE : null));
             heartbeat = null;
+            isToldServing = node.isServing;
             hasLostState = false;
             activeAtNs = nowNs;
         }

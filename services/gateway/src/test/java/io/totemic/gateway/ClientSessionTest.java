@@ -15,6 +15,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Visit;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,14 +29,12 @@ final class ClientSessionTest {
     private static final ClientSession.NodeCondition HEALTHY =
             new ClientSession.NodeCondition(true, false, false, Set.of());
 
-    private final ClientSession session = new ClientSession(
-            "s",
-            Rights.ALL,
-            ClientRequests.Session.NONE,
-            Optional.empty(),
-            new Watches(null, state -> {}),
-            List.of(),
-            0);
+    private ClientSession session = open(Optional.empty());
+
+    private static ClientSession open(final Optional<Visit.Identity> lasting) {
+        return new ClientSession(
+                "s", Rights.ALL, ClientRequests.Session.NONE, lasting, new Watches(null, state -> {}), List.of(), 0);
+    }
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
         final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
@@ -114,5 +113,21 @@ final class ClientSessionTest {
         session.review(new ClientSession.NodeCondition(true, false, true, Set.of()), 0);
 
         assertThat(((Answer.Status) answer.join()).overloaded()).isTrue();
+    }
+
+    @Test
+    void shouldAnswerAHeartbeatEarlyOnlyWhenTheNodeStopsOrBeginsToServe() {
+        session = open(Optional.of(new Visit.Identity(1, 1, "a", Duration.ofSeconds(10))));
+        final var notServing = new ClientSession.NodeCondition(false, false, false, Set.of());
+        final var first = heartbeat(1_000);
+        session.review(notServing, 0);
+        assertThat(((Answer.Status) first.getNow(null)).serving()).isFalse();
+
+        final var second = heartbeat(1_000);
+        session.review(notServing, 0);
+        assertThat(second).isNotDone();
+
+        session.review(HEALTHY, 0);
+        assertThat(((Answer.Status) second.getNow(null)).serving()).isTrue();
     }
 }

@@ -4,13 +4,13 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.config.SystemConfig;
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.StateName;
+import io.totemic.config.SystemConfig;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.map.MapStore;
