@@ -58,12 +58,16 @@ public final class ManagementServer {
 
     private static final long DRAIN_MS = 1_000;
 
+    private record Prepared(
+            Optional<TlsEngines> engines, Function<HttpRequest, CompletionStage<HttpResponse>> routes) {}
+
     private final ActorSystem<?> system;
     private final NodeParts node;
     private final ServedCluster cluster;
     private final ManagementSettings settings;
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private final List<Port> ports = new CopyOnWriteArrayList<>();
+    private volatile Prepared prepared;
     private volatile SocketLoop loop;
     private volatile Optional<Gateway> gateway = Optional.empty();
     private volatile InetSocketAddress httpsAddress;
@@ -194,6 +198,27 @@ public final class ManagementServer {
     }
 
     /**
+     * Does the costly part of {@link #start} in advance. The node need not have been started.
+     *
+     * @throws UnusableFileException if a certificate or a token cannot be used
+     */
+    @InternalApi
+    public void prepare() {
+        if (prepared != null) {
+            return;
+        }
+        settings.access().check();
+        final Optional<TlsEngines> engines = settings.access().https().map(TlsEngines::new);
+        final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
+        final CompletionStage<Done> end = stopping;
+        end.thenRun(routes::close);
+        // Pekko and Jackson take long for their first use.
+        serverSettings(false);
+        settings.access().clientTokenFile().ifPresent(any -> ClientRoutes.paths());
+        prepared = new Prepared(engines, routes.routes().handler(system));
+    }
+
+    /**
      * Binds the addresses and starts serving.
      *
      * @return the bound address of plain HTTP, which contains the actual port if port 0 was requested; fails with
@@ -205,24 +230,20 @@ public final class ManagementServer {
             throw new IllegalStateException(
                     "the management server on " + settings.address() + " has already been started");
         }
-        final Optional<TlsEngines> engines;
         try {
-            settings.access().check();
-            engines = settings.access().https().map(TlsEngines::new);
+            prepare();
         } catch (final UnusableFileException refused) {
             return CompletableFuture.failedFuture(refused);
         }
-        final AllRoutes routes = new AllRoutes(system, node, cluster, settings);
+        final Optional<TlsEngines> engines = prepared.engines;
         final CompletionStage<Done> end = stopping;
-        end.thenRun(routes::close);
         engines.map(tls -> tls.watch(system, node.journal().host())).ifPresent(looks -> end.thenRun(looks::cancel));
         final ClientBudget budget = node.journal().host().clients();
         final Occupancy occupancy = new Occupancy(budget, connectionsMax(), System::nanoTime);
         gateway = gatewayOf(occupancy);
         final ClientRoutes clients = new ClientRoutes(system, gateway, settings.access(), budget);
         end.thenRun(clients::close);
-        final Function<HttpRequest, CompletionStage<HttpResponse>> others =
-                routes.routes().handler(system);
+        final Function<HttpRequest, CompletionStage<HttpResponse>> others = prepared.routes;
         final Function<HttpRequest, CompletionStage<HttpResponse>> all =
                 request -> ClientRoutes.serves(request) ? clients.answer(request) : others.apply(request);
         loop = new SocketLoop();

@@ -242,6 +242,16 @@ final class ManagementServerTest {
     }
 
     @Test
+    void shouldBindItsPortOnlyAtTheStartAlthoughItWasPrepared() {
+        final ManagementServer second = serverOn(ManagementSettings.at("127.0.0.1", bound.getPort()));
+
+        second.prepare();
+
+        assertThatThrownBy(() -> second.start().toCompletableFuture().get(20, TimeUnit.SECONDS))
+                .hasCauseInstanceOf(ManagementBindException.class);
+    }
+
+    @Test
     void shouldNameTheAddressWhenThePortIsTaken() {
         final ManagementServer second = serverOn(ManagementSettings.at("127.0.0.1", bound.getPort()));
 

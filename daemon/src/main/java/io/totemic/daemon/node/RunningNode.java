@@ -125,6 +125,10 @@ public final class RunningNode {
             // A node that cannot serve HTTP must never appear on the ring. But starting the server takes a third of the
             // time until there is a ring, so only its port is checked first.
             server.tryPort();
+            if (config.system().isKeeper()) {
+                // The clients of all keepers wait for the ring that this node joins, so nothing should compete with it.
+                server.prepare();
+            }
             started("the node", system, instrumentation.start(totemic, TotemicSettings.of(config, self)));
             if (config.system().isKeeper()) {
                 server.keepWith(Keeper.start(totemic)::keep);
