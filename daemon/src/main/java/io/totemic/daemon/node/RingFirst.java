@@ -13,21 +13,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 
 /**
- * Lowers the priority of all threads but the ring's once the daemon is throttled. Otherwise clients and compilers use
- * up the time of several periods before the ring has its turn, and the other nodes exclude this one. Priorities count
- * only within a control group, so the daemon as a whole gets no less time.
+ * Lowers the priority of all threads but the ring's once the daemon is short of processor time. Otherwise clients and
+ * compilers use up that time before the ring has its turn, and the other nodes exclude this one. Priorities count only
+ * within a scheduling group, so the daemon as a whole gets no less time.
  */
 final class RingFirst {
 
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
     private static final Duration LOOKS_APART = Duration.ofSeconds(2);
-    private static final Path THREADS = Path.of("/proc/self/task");
+    private static final Path PROCESS = Path.of("/proc/self");
+    private static final Path THREADS = PROCESS.resolve("task");
 
     private static final String RING = "totemic-ring-";
 
@@ -41,8 +43,17 @@ final class RingFirst {
     private static final int NICER_BY = 10;
 
     private final ProcessorLimit limit = new ProcessorLimit(Path.of("/"));
+
+    /** Empty for a daemon that was started from a shell: it would give way to all programs of that shell. */
+    private final List<RunQueue> ringThreads = threads().entrySet().stream()
+            .filter(thread -> thread.getValue().startsWith(RING))
+            .map(thread -> new RunQueue(PROCESS, thread.getKey()))
+            .filter(RunQueue::leadsSession)
+            .toList();
+
     private long throttledPeriods;
     private boolean hasWarned;
+    private boolean hasNoted;
 
     private RingFirst() {}
 
@@ -52,8 +63,27 @@ final class RingFirst {
                 .scheduleWithFixedDelay(Duration.ZERO, LOOKS_APART, new RingFirst()::look, system.executionContext());
     }
 
-    /** A new thread inherits the priority of its creator, so each throttling is a reason to look at all again. */
+    /** A new thread inherits the priority of its creator, so each shortage is a reason to look at all again. */
     private synchronized void look() {
+        lookAtLimit();
+        lookAtRing();
+    }
+
+    private void lookAtRing() {
+        final long nowNs = System.nanoTime();
+        final long starved =
+                ringThreads.stream().filter(thread -> thread.isStarved(nowNs)).count();
+        if (starved == 0 || !Host.missing().isEmpty()) {
+            return;
+        }
+        lowerOthers(threads());
+        if (!hasNoted && !hasWarned) {
+            hasNoted = true;
+            MAIN.info("The ring has had to wait for a core, and now comes before the other threads of this node");
+        }
+    }
+
+    private void lookAtLimit() {
         final long before = throttledPeriods;
         throttledPeriods = limit.throttledPeriods();
         if (throttledPeriods <= before) {
