@@ -71,6 +71,8 @@ public final class Crowd {
         final List<String> command = Commands.java(
                 "-Xms1g", "-Xmx1g", "-Xmn256m", "-Xss256k", ClientsScenario.ONE_KEY_SHARE, Crowd.class.getName());
         command.addAll(KeeperRing.servers(ring.options()));
+        // A quarter of the machine would pause all clients at once, which hosts of their own never do.
+        command.addAll(0, Commands.IN_HEAVIER_SCHEDULING_GROUP);
         return new NodeProcess(ring.nodes().size() + 1, command, ring.directory());
     }
 

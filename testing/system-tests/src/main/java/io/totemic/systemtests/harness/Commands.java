@@ -26,6 +26,10 @@ public final class Commands {
     /** Stands before a command, so that Linux schedules its threads as one group, as it does a service of systemd. */
     public static final String OWN_SCHEDULING_GROUP = "setsid";
 
+    /** The same, with the weight of three such groups where the kernel and the rights of the user allow that. */
+    public static final List<String> IN_HEAVIER_SCHEDULING_GROUP =
+            List.of(OWN_SCHEDULING_GROUP, "sh", "-c", "echo -5 >/proc/self/autogroup; exec \"$@\"", "sh");
+
     private static final long LIMIT_S = 180;
 
     private Commands() {}
