@@ -6,7 +6,7 @@
 
   <groupId>io.totemic</groupId>
   <artifactId>totemic-parent</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Totemic</name>
   <description>Corosync for the JVM: Totem, virtual synchrony, votequorum and process groups on Pekko typed actors over Aeron.</description>
@@ -71,6 +71,8 @@
   </modules>
 
   <properties>
+    <!-- The version of Totemic. Pages and tutorials repeat it, which VersionTest checks. -->
+    <revision>0.5.0</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
@@ -307,8 +309,26 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>de.dentrassi.maven</groupId><artifactId>rpm</artifactId><version>1.13.0</version></plugin>
+        <!-- LGPL-3.0, used only by the build. Sets git.commit.id, unless the sources come without Git. -->
+        <plugin>
+          <groupId>io.github.git-commit-id</groupId>
+          <artifactId>git-commit-id-maven-plugin</artifactId>
+          <version>9.0.2</version>
+          <configuration>
+            <failOnNoGitDirectory>false</failOnNoGitDirectory>
+            <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
+            <skipPoms>false</skipPoms>
+            <offline>true</offline>
+            <includeOnlyProperties><property>^git.commit.id$</property></includeOnlyProperties>
+          </configuration>
+          <executions>
+            <execution>
+              <id>commit</id>
+              <goals><goal>revision</goal></goals>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.18.0</version></plugin>
         <!-- Unlicense -->
         <plugin><groupId>net.alchim31.maven</groupId><artifactId>scala-maven-plugin</artifactId><version>${scala-maven-plugin.version}</version></plugin>
         <plugin>
@@ -340,6 +360,51 @@
     <plugins>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId></plugin>
+      <!-- The launcher and the packages take whole folders, so no jar of another version may stay there. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>other-versions</id>
+            <phase>prepare-package</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>totemic-*.jar</include>
+                    <include>lib/totemic-*.jar</include>
+                    <include>totemic_*.deb</include>
+                    <include>totemic-*.rpm</include>
+                  </includes>
+                  <excludes><exclude>**/*-${project.version}*.jar</exclude></excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Apache-2.0. Maven 3 would install POMs that name their version by a property, which no project can use. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <id>flatten</id>
+            <phase>verify</phase>
+            <goals><goal>flatten</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-source-plugin</artifactId>
@@ -539,7 +604,7 @@
                 <configuration>
                   <rules>
                     <requireReleaseVersion>
-                      <message>A release has a version without SNAPSHOT; set it with versions:set.</message>
+                      <message>A release has a version without SNAPSHOT; set it in the property revision.</message>
                     </requireReleaseVersion>
                     <requireProperty>
                       <property>release.url</property>
@@ -562,13 +627,10 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
-            <version>1.7.3</version>
             <configuration>
               <flattenMode>ossrh</flattenMode>
-              <updatePomFile>true</updatePomFile>
               <!-- which is where relocations say what they lead to -->
               <pomElements><distributionManagement>keep</distributionManagement></pomElements>
-              <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
             <executions>
               <execution>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.totemic</groupId>
     <artifactId>totemic-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>totemic-node</artifactId>
   <name>Totemic node</name>
@@ -40,4 +40,14 @@
     <!-- The same holds for its older Typesafe Config. -->
     <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <resource><directory>src/main/filtered</directory><filtering>true</filtering></resource>
+    </resources>
+    <plugins>
+      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
+    </plugins>
+  </build>
 </project>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.totemic</groupId>
     <artifactId>totemic-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>totemic-packaging</artifactId>
   <packaging>pom</packaging>
@@ -30,6 +30,7 @@
 
   <build>
     <plugins>
+      <plugin><groupId>io.github.git-commit-id</groupId><artifactId>git-commit-id-maven-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
@@ -290,7 +291,7 @@
               <packageName>totemic</packageName>
               <snapshotBuildId>SNAPSHOT</snapshotBuildId>
               <summary>Cluster engine in the place of corosync</summary>
-              <description>The daemon and the tools of Totemic, under the names that they have in Corosync.</description>
+              <description>The daemon and the tools of Totemic, under the names that they have in Corosync. Built from commit ${git.commit.id}.</description>
               <license>Apache-2.0</license>
               <group>System Environment/Daemons</group>
               <attach>false</attach>

@@ -5,12 +5,12 @@
   <parent>
     <groupId>io.totemic</groupId>
     <artifactId>totemic-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>totemic-examples-spring</artifactId>
   <name>Totemic example for Spring Boot</name>
-  <description>A Spring Boot service with a node of Totemic. </description>
+  <description>A Spring Boot service with PostgreSQL, as a node or as a client of Totemic.</description>
 
   <!-- Those of Spring Boot, which are newer than the ones that the parent manages. -->
   <properties>
@@ -31,6 +31,9 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-spring-boot-starter</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-actuator</artifactId></dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-jdbc</artifactId></dependency>
+    <!-- BSD-2-Clause -->
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><scope>runtime</scope></dependency>
     <!-- for the samples of the manual -->
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-spring</artifactId><version>${shedlock.version}</version><scope>test</scope></dependency>

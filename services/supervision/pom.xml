@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.totemic</groupId>
     <artifactId>totemic-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>totemic-supervision</artifactId>

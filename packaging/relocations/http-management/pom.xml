@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.totemic</groupId>
     <artifactId>totemic-relocations</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>http-management</artifactId>
   <packaging>pom</packaging>

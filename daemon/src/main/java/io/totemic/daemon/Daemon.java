@@ -24,6 +24,7 @@ import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.daemon.state.DataCommand;
 import io.totemic.daemon.state.StateCommand;
 import io.totemic.daemon.supervise.SuperviseCommand;
+import io.totemic.node.ThisBuild;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
@@ -215,7 +216,7 @@ public final class Daemon implements Runnable {
 
         @Override
         public String[] getVersion() {
-            return new String[] {"totemic " + JavaProcess.version()};
+            return new String[] {"totemic " + ThisBuild.text()};
         }
     }
 }

@@ -326,7 +326,7 @@ final class ManagementServerTest {
         assertThat(json.get("level").asText()).isEqualTo("warning");
         assertThat(json.at("/nodes/1")).isEqualTo(json("""
                 {"nodeId": 2, "name": "", "addresses": ["127.0.0.2"], "votes": 2, "isUp": true, "sinceMs": 0,
-                 "isSeen": false, "isKeeper": false}"""));
+                 "isSeen": false, "isKeeper": false, "version": null}"""));
         assertThat(get("/cluster/status?format=xml").statusCode()).isEqualTo(400);
     }
 

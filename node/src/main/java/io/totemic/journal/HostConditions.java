@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
@@ -19,6 +20,7 @@ public final class HostConditions {
     private volatile ClientBudget clients = new ClientBudget(0);
     private volatile Optional<NextStart> nextStart = Optional.empty();
     private volatile Optional<ServedCertificate> certificate = Optional.empty();
+    private volatile OptionalLong freeDiskBytes = OptionalLong.empty();
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
@@ -68,6 +70,16 @@ public final class HostConditions {
     /** Empty without HTTPS. */
     public Optional<ServedCertificate> certificate() {
         return certificate;
+    }
+
+    /** The file system of the state directory was looked at. */
+    public void onDisk(final long freeBytes) {
+        freeDiskBytes = OptionalLong.of(freeBytes);
+    }
+
+    /** How much the node can still store in its state directory; empty before the first look. */
+    public OptionalLong freeDiskBytes() {
+        return freeDiskBytes;
     }
 
     /** Sets the limit of {@link #clients()}; called before any client is served. */

@@ -28,7 +28,9 @@ import io.totemic.totem.link.Links;
 import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.RingLoop;
 import io.totemic.totem.loop.RingLoopDispatcher;
+import java.io.File;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
@@ -36,10 +38,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
+import scala.concurrent.ExecutionContext;
 import scala.util.control.NonFatal;
 
 /** Opens what a real node needs of its host, and spawns its guardian on the ring loop. */
@@ -51,6 +55,7 @@ record NodeLaunch(
         NodeJournal journal,
         Executor callbacks) {
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
+    private static final Duration DISK_LOOKS_APART = Duration.ofSeconds(10);
 
     /** Blocks. */
     void open(final TotemicSettings totemic, final Instrumentation instrumentation, final Executor blocking) {
@@ -62,7 +67,7 @@ record NodeLaunch(
         resources.budget().configure(system.settings().config(), heapBytes);
         final long clientBytes = journal.host().clients().usage().limitBytes();
         final var shares = new HeapShares(heapBytes, resources.budget().use().limitBytes(), clientBytes);
-        NodeLoggers.get("totemic.MAIN").info(shares.sentence());
+        NodeLoggers.get("totemic.MAIN").info("This is Totemic {}. {}", ThisBuild.text(), shares.sentence());
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(
@@ -71,7 +76,8 @@ record NodeLaunch(
                 WriteExecutors.of(blocking, terminated::isDone));
         final NodeSettings settings = protect(
                 NodeSettings.of(config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
-                        .with(totemic.groups()),
+                        .with(totemic.groups())
+                        .with(ThisBuild.release()),
                 config.protection(),
                 keyStore);
         // Reads from the kernel's generator, which does not block.
@@ -82,6 +88,7 @@ record NodeLaunch(
         final Props onLoop = DispatcherSelector.fromConfig(RingLoopDispatcher.PATH);
         loop.execute(() -> loop.idle(config.transport().idleStrategy()));
         watchHost(transport);
+        watchDisk(StateDirectory.of(config, self).toFile(), blocking);
         final NodeRuntime runtime = new NodeRuntime(
                 loop,
                 transport,
@@ -110,6 +117,19 @@ record NodeLaunch(
         });
         system.systemActorOf(
                 NodeGuardian.create(settings, runtime, protocolActors, terminated), "totemic-node", onLoop);
+    }
+
+    /** Files grow in large steps, so a disk can be full for a long time before a write fails. */
+    private void watchDisk(final File directory, final Executor blocking) {
+        final Runnable look = () -> {
+            if (directory.getTotalSpace() > 0) {
+                journal.host().onDisk(directory.getUsableSpace());
+            }
+        };
+        final Cancellable looks = system.scheduler()
+                .scheduleWithFixedDelay(Duration.ZERO, DISK_LOOKS_APART, look, ExecutionContext.fromExecutor(blocking));
+        final CompletionStage<Done> ended = terminated;
+        ended.whenComplete((done, failure) -> looks.cancel());
     }
 
     /** After the port is open, so that a node that is started twice is told about that first. */

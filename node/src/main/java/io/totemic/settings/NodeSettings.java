@@ -16,6 +16,7 @@ import io.totemic.membership.core.MembershipSettings;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.crypto.CipherSuite;
@@ -95,6 +96,23 @@ public record NodeSettings(
      * nodes in its envelope.
      */
     private static final int LONGEST_SPLIT_FRAME_BYTES = 16 * 1024;
+
+    /** These settings for a node that tells the others what it runs. */
+    public NodeSettings with(final Release release) {
+        return new NodeSettings(
+                self,
+                configured,
+                clusterId,
+                protection,
+                membership.with(release),
+                totem,
+                quorum,
+                groups,
+                isFenced,
+                links,
+                silenceNs,
+                clientLeaseNs);
+    }
 
     /**
      * The settings of node {@code self}, whose frames are not encrypted.
@@ -180,7 +198,7 @@ public record NodeSettings(
                 next.configured(),
                 clusterId,
                 protection,
-                next.membership().with(membership.capabilities()),
+                next.membership().with(membership.capabilities()).with(membership.release()),
                 new TotemSettings(
                         self.nodeId(),
                         next.totem().timers(),

@@ -19,7 +19,6 @@ import io.totemic.daemon.host.TrustedPath;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.HangupSignal;
-import io.totemic.daemon.process.JavaProcess;
 import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
@@ -30,6 +29,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.UnusableFileException;
+import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
@@ -224,7 +224,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
     private static void announce(final ClusterConfig config, final NodeId self) {
         MAIN.info(
                 "Starting Totemic {} as node {} of cluster {}",
-                JavaProcess.version(),
+                ThisBuild.text(),
                 self,
                 config.totem().clusterName());
         for (final ConfigNotice notice : config.notices()) {

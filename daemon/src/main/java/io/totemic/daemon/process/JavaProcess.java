@@ -46,12 +46,6 @@ public final class JavaProcess {
         return command;
     }
 
-    /** The version of the jar. */
-    public static String version() {
-        final String version = JavaProcess.class.getPackage().getImplementationVersion();
-        return version == null ? "(not packaged)" : version;
-    }
-
     /** Lets the launcher say how long a failed lookup of a name counts. The JDK's file java.security would win. */
     public static void obeyNegativeTtl() {
         final String seconds = System.getProperty("sun.net.inetaddr.negative.ttl");

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
@@ -57,6 +58,7 @@ public final class NodeMetrics {
         ClientMetrics.addTo(metrics.families, sources.clients());
         metrics.nextStart();
         metrics.certificate();
+        metrics.disk();
         return metrics.families.all();
     }
 
@@ -285,6 +287,14 @@ public final class NodeMetrics {
                 "certificate_expiring",
                 "1 if that certificate has less than 30 days and less than a fifth of its life left, otherwise 0.",
                 isOne(served.filter(ServedCertificate::isExpiring).isPresent()));
+    }
+
+    private void disk() {
+        final OptionalLong free = sources.host().freeDiskBytes();
+        families.gauge(
+                "state_disk_free_bytes",
+                "Free space in the file system of the state directory, measured every 10 s.",
+                free.isPresent() ? Map.of(Labels.EMPTY, (double) free.getAsLong()) : Map.of());
     }
 
     private static int isOne(final boolean condition) {

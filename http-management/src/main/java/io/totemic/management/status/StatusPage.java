@@ -8,8 +8,11 @@ import io.totemic.protocol.Shown;
 import io.totemic.spi.StateType;
 import io.totemic.spi.StateTypes;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -83,6 +86,22 @@ public final class StatusPage {
                     row,
                     (node.isKeeper() ? "keeper, " : "") + state(node));
         }
+        versions();
+    }
+
+    /** One line for each version, unless the node that answers is older than 0.5 and knows none. */
+    private void versions() {
+        if (view.nodes().stream().allMatch(node -> node.version() == null)) {
+            return;
+        }
+        final Map<String, List<String>> nodesByVersion = new TreeMap<>();
+        view.nodes().stream().filter(StatusView.Node::isUp).forEach(node -> nodesByVersion
+                .computeIfAbsent(
+                        node.version() == null ? "unknown (probably before 0.5)" : Shown.text(node.version()),
+                        any -> new ArrayList<>())
+                .add(String.valueOf(node.nodeId())));
+        nodesByVersion.forEach((version, nodes) -> text.indented(
+                "version " + version + (nodes.size() == 1 ? " on node " : " on nodes ") + String.join(" ", nodes)));
     }
 
     private String state(final StatusView.Node node) {

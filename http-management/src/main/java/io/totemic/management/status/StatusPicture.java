@@ -10,6 +10,7 @@ import io.totemic.journal.JournalPage;
 import io.totemic.journal.NodeEvent;
 import io.totemic.membership.core.PeerStatus;
 import io.totemic.memory.StateUse;
+import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
@@ -125,7 +126,10 @@ public final class StatusPicture {
                 isUp,
                 isKnown ? presence.sinceMs() : 0,
                 presence != null,
-                sources.seen().keepers().contains(id));
+                sources.seen().keepers().contains(id),
+                id.equals(sources.view().self().nodeId())
+                        ? ThisBuild.text()
+                        : sources.view().membership().capabilities().versions().get(id));
     }
 
     private StatusView.Quorum quorum() {

@@ -94,8 +94,9 @@ public record StatusView(
      * @param sinceMs since when it has been on the ring, or absent; 0 if that is not known
      * @param isSeen whether it has been on the ring since this node started
      * @param isKeeper whether it is a keeper; for an absent node, whether this node has last seen it as one
+     * @param version such as {@code 0.5.0 (1cdd8fcd)}; null if the node is absent or does not say it, as before 0.5
      */
-    @JsonPropertyOrder({"nodeId", "name", "addresses", "votes", "isUp", "sinceMs", "isSeen", "isKeeper"})
+    @JsonPropertyOrder({"nodeId", "name", "addresses", "votes", "isUp", "sinceMs", "isSeen", "isKeeper", "version"})
     public record Node(
             long nodeId,
             String name,
@@ -104,7 +105,21 @@ public record StatusView(
             boolean isUp,
             long sinceMs,
             boolean isSeen,
-            boolean isKeeper) {
+            boolean isKeeper,
+            String version) {
+        /** A node of an unknown version. */
+        public Node(
+                final long nodeId,
+                final String name,
+                final List<String> addresses,
+                final int votes,
+                final boolean isUp,
+                final long sinceMs,
+                final boolean isSeen,
+                final boolean isKeeper) {
+            this(nodeId, name, addresses, votes, isUp, sinceMs, isSeen, isKeeper, null);
+        }
+
         /** A node that is not known to be a keeper. */
         public Node(
                 final long nodeId,

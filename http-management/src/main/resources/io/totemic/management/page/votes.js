@@ -15,7 +15,7 @@ export function drawVotes({status, quorum}) {
       "tr",
       {class: node.isUp ? "up" : "absent"},
       html("th", {scope: "row"}, `${node.nodeId}`, host === "" ? null : html("span", {class: "host"}, ` ${host}`)),
-      html("td", {}, state),
+      html("td", {}, state, node.version ? html("div", {class: "host"}, node.version) : null),
       html("td", {class: "number"}, String(node.votes)),
       html("td", {class: "address"}, node.addresses.join(" ")),
     );

@@ -21,6 +21,7 @@ import io.totemic.membership.core.StateName;
 import io.totemic.memory.ClientBudget;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateUse;
+import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
@@ -248,6 +249,8 @@ final class StatusPageTest {
                      1  db1  10.0.0.1   1 vote   up for 3 h 20 min, this node
                      2  db2  10.0.0.2   1 vote   up for 3 h 20 min
                      3       10.0.0.3   1 vote   absent for 4 min
+                  version %s on node 1
+                  version unknown (probably before 0.5) on node 2
 
                 Quorum
                   yes for 3 h 20 min: 2 of 3 votes are present, at least the quorum of 2
@@ -264,7 +267,7 @@ final class StatusPageTest {
 
                 Changes, latest first
                   02:13:00  ring 1.2c of nodes 1, 2; left: 3; the token was lost
-                """);
+                """.formatted(ThisBuild.text()));
         assertThat(page.lines()).allMatch(line -> line.length() <= 80);
         assertThat(StatusPage.of(view, ZONE, true)).startsWith("\u001b[1;33m2 of 3 nodes");
     }

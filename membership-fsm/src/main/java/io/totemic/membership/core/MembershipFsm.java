@@ -377,7 +377,8 @@ public final class MembershipFsm {
                 join.ringSeq(),
                 join.isLeave(),
                 join.capabilities(),
-                join.nodelist());
+                join.nodelist(),
+                join.release());
     }
 
     ProcessSets sets() {

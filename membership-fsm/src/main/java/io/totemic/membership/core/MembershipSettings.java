@@ -7,6 +7,7 @@ package io.totemic.membership.core;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 
 /**
  * Settings of the membership protocol of one node.
@@ -22,6 +23,7 @@ import io.totemic.protocol.NodeSet;
  *     outside its ring
  * @param capabilities capabilities of the node
  * @param excludesSick whether a node that answers may be left out for being sick
+ * @param release what the node says that it runs
  */
 public record MembershipSettings(
         NodeId self,
@@ -33,7 +35,8 @@ public record MembershipSettings(
         long consensusNs,
         long mergeNs,
         Capabilities capabilities,
-        boolean excludesSick) {
+        boolean excludesSick,
+        Release release) {
 
     /** Maximum pause between two identical JOINs, as a multiple of {@code join}. */
     private static final int JOIN_PAUSE_MAX = 4;
@@ -42,6 +45,48 @@ public record MembershipSettings(
         if (!configured.contains(self)) {
             throw new IllegalArgumentException("node " + self + " is not in the nodelist " + configured);
         }
+    }
+
+    /** Without a release, as for a simulated node, whose frames must not depend on the commit. */
+    public MembershipSettings(
+            final NodeId self,
+            final NodeSet configured,
+            final long tokenNs,
+            final long tokenRetransmitNs,
+            final long joinNs,
+            final long sendJoinNs,
+            final long consensusNs,
+            final long mergeNs,
+            final Capabilities capabilities,
+            final boolean excludesSick) {
+        this(
+                self,
+                configured,
+                tokenNs,
+                tokenRetransmitNs,
+                joinNs,
+                sendJoinNs,
+                consensusNs,
+                mergeNs,
+                capabilities,
+                excludesSick,
+                Release.UNKNOWN);
+    }
+
+    /** These settings with another release. */
+    public MembershipSettings with(final Release newRelease) {
+        return new MembershipSettings(
+                self,
+                configured,
+                tokenNs,
+                tokenRetransmitNs,
+                joinNs,
+                sendJoinNs,
+                consensusNs,
+                mergeNs,
+                capabilities,
+                excludesSick,
+                newRelease);
     }
 
     /** These settings with other capabilities. */
@@ -56,7 +101,8 @@ public record MembershipSettings(
                 consensusNs,
                 mergeNs,
                 newCapabilities,
-                excludesSick);
+                excludesSick,
+                release);
     }
 
     /** These settings with another nodelist. */
@@ -71,7 +117,8 @@ public record MembershipSettings(
                 consensusNs,
                 mergeNs,
                 capabilities,
-                excludesSick);
+                excludesSick,
+                release);
     }
 
     /** These settings with another consensus timeout. */
@@ -86,7 +133,8 @@ public record MembershipSettings(
                 newConsensusNs,
                 mergeNs,
                 capabilities,
-                excludesSick);
+                excludesSick,
+                release);
     }
 
     /**

@@ -9,6 +9,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.message.Join;
 import java.util.TreeMap;
@@ -21,15 +22,25 @@ import java.util.TreeMap;
 final class PeerCapabilities {
 
     private final TreeMap<NodeId, Capabilities> saidBy = new TreeMap<>();
+    private final TreeMap<NodeId, Release> releases = new TreeMap<>();
+    private final Release announced;
     private SharedCapabilities shared;
     private NodeSet withoutBeacons = NodeSet.EMPTY;
 
-    PeerCapabilities(final Capabilities own) {
+    PeerCapabilities(final Capabilities own, final Release release) {
         shared = new SharedCapabilities(own);
+        // A node that has no high capabilities may stand beside version 0.1, which refuses a JOIN with an appendix.
+        announced = own.bits() >>> Integer.SIZE == 0 ? Release.UNKNOWN : release;
+    }
+
+    /** The release for the JOINs of this node. */
+    Release announced() {
+        return announced;
     }
 
     void heard(final Join join) {
         saidBy.put(join.sender(), join.capabilities());
+        releases.put(join.sender(), join.release());
         withoutBeacons = join.capabilities().has(Capability.BEACONS)
                 ? withoutBeacons.minus(join.sender())
                 : withoutBeacons.plus(join.sender());
@@ -45,8 +56,18 @@ final class PeerCapabilities {
                 lackedBy.put(member, lacked);
             }
         }
+        final TreeMap<NodeId, String> versions = new TreeMap<>();
+        releases.forEach((node, release) -> {
+            if (plan.members().contains(node) && !release.equals(Release.UNKNOWN)) {
+                versions.put(node, release.toString());
+            }
+        });
         shared = new SharedCapabilities(
-                shared.own(), plan.capabilities(), lackedBy, shared.ringsHeldDown() + (missing.isEmpty() ? 0 : 1));
+                shared.own(),
+                plan.capabilities(),
+                lackedBy,
+                shared.ringsHeldDown() + (missing.isEmpty() ? 0 : 1),
+                versions);
         if (!missing.isEmpty()) {
             out.add(new MembershipEffect.RingHeldDown(plan.ringId(), shared));
         }

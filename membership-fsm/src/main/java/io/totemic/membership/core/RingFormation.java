@@ -64,7 +64,7 @@ final class RingFormation {
         connectivity = new Connectivity(settings, exclusions);
         callers = new Callers(this, connectivity, deadlines);
         nodelists = new NodelistExchange(settings);
-        understanding = new PeerCapabilities(settings.capabilities());
+        understanding = new PeerCapabilities(settings.capabilities(), settings.release());
         sets = new ProcessSets(NodeSet.of(settings.self()), NodeSet.EMPTY);
     }
 
@@ -385,7 +385,14 @@ final class RingFormation {
 
     private Join nextJoin() {
         return new Join(
-                self(), sets.procList(), sets.failedList(), ringId.seq(), false, capabilities(), nodelists.edition());
+                self(),
+                sets.procList(),
+                sets.failedList(),
+                ringId.seq(),
+                false,
+                capabilities(),
+                nodelists.edition(),
+                understanding.announced());
     }
 
     /**

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -66,6 +67,14 @@ class RingCapabilitiesTest {
                 }
             }
         }
+    }
+
+    @Test
+    void shouldNameNoReleaseWhileItMayStandBesideTheFirst() {
+        final Release release = Release.of("0.5.0", "1cdd8fcd");
+
+        assertThat(new PeerCapabilities(Capabilities.OWN, release).announced()).isEqualTo(release);
+        assertThat(new PeerCapabilities(Capabilities.NONE, release).announced()).isEqualTo(Release.UNKNOWN);
     }
 
     @Test

@@ -5,6 +5,7 @@
 package io.totemic.protocol.codec;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Release;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -14,7 +15,9 @@ import org.agrona.MutableDirectBuffer;
  * that many bytes. Each build reads the fields that it knows and skips the rest, so later builds can add fields.
  *
  * <p>This build writes capabilities 32 and above, a u32, and a u64: in JOINs the edition of the nodelist, in nodelists
- * the identity of the cluster. Fields at the end are omitted if they are 0, and so is the trailer if all are. Lower
+ * the identity of the cluster. A JOIN ends with the {@link Release} of its sender, a u64.
+ *
+ * <p>Fields at the end are omitted if they are 0, and so is the trailer if all are. Lower
  * capabilities are written into a field of Corosync's header that is never read. So builds without this trailer accept
  * the frame as long as there are no later capabilities and the nodelist was never changed.
  */
@@ -26,6 +29,8 @@ final class Appendix {
     private static final int LENGTH_BYTES = Short.BYTES;
     private static final int HIGH_CAPABILITIES_BYTES = Integer.BYTES;
     private static final int NODELIST_BYTES = Long.BYTES;
+    private static final int RELEASE_BYTES = Long.BYTES;
+    private static final int RELEASE_OFFSET = LENGTH_BYTES + HIGH_CAPABILITIES_BYTES + NODELIST_BYTES;
 
     private Appendix() {}
 
@@ -50,15 +55,32 @@ final class Appendix {
             final MutableDirectBuffer buffer,
             final int frame,
             final int at) {
+        return put(capabilities, nodelist, Release.UNKNOWN, buffer, frame, at);
+    }
+
+    /** The same, followed by the release if that is known. */
+    static int put(
+            final Capabilities capabilities,
+            final long nodelist,
+            final Release release,
+            final MutableDirectBuffer buffer,
+            final int frame,
+            final int at) {
         buffer.putInt(frame + FrameLayout.CAPABILITIES_OFFSET, (int) capabilities.bits(), ByteOrder.LITTLE_ENDIAN);
         final int high = (int) (capabilities.bits() >>> Integer.SIZE);
-        if (high == 0 && nodelist == 0) {
+        final boolean hasRelease = !release.equals(Release.UNKNOWN);
+        final boolean hasNodelist = hasRelease || nodelist != 0;
+        if (high == 0 && !hasNodelist) {
             return at;
         }
-        final int bytes = HIGH_CAPABILITIES_BYTES + (nodelist == 0 ? 0 : NODELIST_BYTES);
+        final int bytes =
+                HIGH_CAPABILITIES_BYTES + (hasNodelist ? NODELIST_BYTES : 0) + (hasRelease ? RELEASE_BYTES : 0);
         buffer.putShort(at, (short) bytes, ByteOrder.LITTLE_ENDIAN);
         buffer.putInt(at + LENGTH_BYTES, high, ByteOrder.LITTLE_ENDIAN);
-        if (nodelist != 0) {
+        if (hasRelease) {
+            buffer.putLong(at + RELEASE_OFFSET, release.bits(), ByteOrder.LITTLE_ENDIAN);
+        }
+        if (hasNodelist) {
             buffer.putLong(at + LENGTH_BYTES + HIGH_CAPABILITIES_BYTES, nodelist, ByteOrder.LITTLE_ENDIAN);
         }
         return at + LENGTH_BYTES + bytes;
@@ -79,6 +101,13 @@ final class Appendix {
     static long nodelist(final DirectBuffer buffer, final int at, final int available, final ByteOrder order) {
         final int before = LENGTH_BYTES + HIGH_CAPABILITIES_BYTES;
         return available < before + NODELIST_BYTES ? 0 : buffer.getLong(at + before, order);
+    }
+
+    /** Reads the release from a validated JOIN; the parameters are those of {@link #isSane}. */
+    static Release release(final DirectBuffer buffer, final int at, final int available, final ByteOrder order) {
+        return available < RELEASE_OFFSET + RELEASE_BYTES
+                ? Release.UNKNOWN
+                : new Release(buffer.getLong(at + RELEASE_OFFSET, order));
     }
 
     /** Reads the capabilities of a validated frame. Its fields end at {@code at}; {@code available} bytes follow. */

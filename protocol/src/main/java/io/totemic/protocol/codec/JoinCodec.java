@@ -38,7 +38,7 @@ final class JoinCodec {
             buffer.putInt(at, join.sender().value(), ByteOrder.LITTLE_ENDIAN);
             at += 4;
         }
-        return Appendix.put(join.capabilities(), join.nodelist(), buffer, offset, at) - offset;
+        return Appendix.put(join.capabilities(), join.nodelist(), join.release(), buffer, offset, at) - offset;
     }
 
     static FrameFault check(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
@@ -83,7 +83,8 @@ final class JoinCodec {
                 buffer.getLong(offset + JOIN_RING_SEQ_OFFSET, order),
                 buffer.getInt(offset + NODE_ID_OFFSET, order) == 0,
                 Appendix.capabilities(buffer, offset, offset + end, length - end, order),
-                Appendix.nodelist(buffer, offset + end, length - end, order));
+                Appendix.nodelist(buffer, offset + end, length - end, order),
+                Appendix.release(buffer, offset + end, length - end, order));
     }
 
     static int putNodes(final NodeSet nodes, final MutableDirectBuffer buffer, final int offset) {

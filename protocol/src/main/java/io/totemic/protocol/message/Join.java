@@ -7,6 +7,7 @@ package io.totemic.protocol.message;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 
 /**
  * The sender's view of the next ring: candidates and excluded nodes. If {@code isLeave} is set, the sender announces
@@ -20,6 +21,7 @@ import io.totemic.protocol.NodeSet;
  * @param capabilities capabilities of the sender
  * @param nodelist number of the sender's edition of the nodelist; 0 if it was never changed while the cluster was
  *     running
+ * @param release what the sender runs
  */
 public record Join(
         NodeId sender,
@@ -28,5 +30,19 @@ public record Join(
         long ringSeq,
         boolean isLeave,
         Capabilities capabilities,
-        long nodelist)
-        implements TotemMessage {}
+        long nodelist,
+        Release release)
+        implements TotemMessage {
+
+    /** Of a sender that does not say what it runs. */
+    public Join(
+            final NodeId sender,
+            final NodeSet procList,
+            final NodeSet failedList,
+            final long ringSeq,
+            final boolean isLeave,
+            final Capabilities capabilities,
+            final long nodelist) {
+        this(sender, procList, failedList, ringSeq, isLeave, capabilities, nodelist, Release.UNKNOWN);
+    }
+}

@@ -10,6 +10,7 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Handshake;
@@ -67,6 +68,16 @@ class LaterBuildsTest {
 
             assertThat(Frames.check(frame)).as("appendix of %d bytes", length).isNull();
             assertThat(Frames.decode(frame)).usingRecursiveComparison().isEqualTo(message);
+        }
+    }
+
+    @Test
+    void shouldCarryTheReleaseOfTheSenderBehindAllThatEarlierBuildsRead() {
+        for (final long nodelist : new long[] {0, 7}) {
+            final Join join =
+                    new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, LATER, nodelist, Release.of("0.5.0", "1cdd8fcd"));
+
+            assertThat(Frames.decode(Frames.encode(join))).isEqualTo(join);
         }
     }
 
