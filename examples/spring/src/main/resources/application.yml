@@ -1,16 +1,26 @@
-totemic:
-  name: spring
-  peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
-  unencrypted: true # everything stays on this machine; elsewhere set key-file
-  state-directory: ${java.io.tmpdir}/totemic-examples-spring/${totemic.node-id}
-  http.address: 127.0.0.${totemic.node-id}:7680
-  cluster.totem.token: 1000
-
+shop.report-cron: "0 0 2 * * *"
+spring:
+  application.name: shop
+  main.banner-mode: "off"
+  datasource: {url: "jdbc:postgresql://127.0.0.1/shop", username: shop, password: shop}
+  sql.init.mode: always
 server:
   address: 127.0.0.1
-  port: 808${totemic.node-id}
+  port: 808${shop.instance}
 management.endpoint.health.group.readiness:
   include: readinessState,totemic
   show-details: always
-spring.main.banner-mode: "off"
 logging.level.totemic: WARN
+---
+# Each instance is a node.
+spring.config.activate.on-profile: "!client"
+totemic:
+  node-id: ${shop.instance}
+  peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
+  unencrypted: true # everything stays on this machine; elsewhere set key-file
+  state-directory: ${java.io.tmpdir}/totemic-examples-shop/${shop.instance}
+  http.address: 127.0.0.${shop.instance}:7680
+---
+# With spring.profiles.active=client, each instance is a client of the keepers that totemic setup has prepared.
+spring.config.activate.on-profile: client
+totemic.client-folder: keepers/clients

@@ -7,7 +7,6 @@ package io.totemic.examples.launcher;
 import io.totemic.examples.alerts.AlertsNode;
 import io.totemic.examples.chat.ChatNode;
 import io.totemic.examples.counter.CounterNode;
-import io.totemic.examples.daily.DailyJobNode;
 import io.totemic.examples.idempotency.PaymentsNode;
 import io.totemic.examples.leader.LeaderNode;
 import io.totemic.examples.mails.MailsNode;
@@ -35,7 +34,6 @@ public final class Examples {
             Map.entry("alerts", AlertsNode::main),
             Map.entry("chat", ChatNode::main),
             Map.entry("counter", CounterNode::main),
-            Map.entry("daily", DailyJobNode::main),
             Map.entry("idempotency", PaymentsNode::main),
             Map.entry("leader", LeaderNode::main),
             Map.entry("mails", MailsNode::main),

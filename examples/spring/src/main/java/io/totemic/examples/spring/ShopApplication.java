@@ -4,43 +4,46 @@
  */
 package io.totemic.examples.spring;
 
-import io.totemic.Totemic;
-import io.totemic.lock.LeaderElection;
-import io.totemic.lock.Locks;
-import io.totemic.map.MapSettings;
-import io.totemic.map.ReplicatedMap;
-import java.time.Duration;
+import io.totemic.client.Coordinator;
+import io.totemic.lock.Election;
+import io.totemic.map.SharedMap;
+import io.totemic.queue.WorkQueue;
+import io.totemic.topic.Topic;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** A service on three nodes. What they share are beans, so that it is open before the first readiness probe. */
+/**
+ * A shop with a PostgreSQL database. It knows only {@link Coordinator}, so the same code runs with an embedded node and
+ * as a client. What its instances share are beans, so that all is open before the first readiness probe.
+ */
 @SpringBootApplication(proxyBeanMethods = false)
+@EnableScheduling
 public class ShopApplication {
 
-    /** Expects {@code --totemic.node-id=1}, 2 or 3. */
+    /** Expects {@code --shop.instance=1}, 2 or 3. */
     public static void main(final String[] arguments) {
         SpringApplication.run(ShopApplication.class, arguments);
     }
 
     @Bean
-    ReplicatedMap<String, String> settings(final Totemic totemic) {
-        // Shorter than the timeout of an HTTP client.
-        return ReplicatedMap.open(
-                totemic,
-                "settings",
-                MapSettings.of(String.class, String.class)
-                        .withTimeout(Duration.ofSeconds(5))
-                        .durable());
+    SharedMap<String, Long> prices(final Coordinator totemic) {
+        return totemic.map("prices", String.class, Long.class);
     }
 
     @Bean
-    LeaderElection election(final Totemic totemic) {
-        return LeaderElection.open(totemic, "shop");
+    Election relayElection(final Coordinator totemic) {
+        return totemic.election("relay");
     }
 
     @Bean
-    Locks orders(final Totemic totemic) {
-        return Locks.open(totemic, "orders");
+    WorkQueue<Order> mails(final Coordinator totemic) {
+        return totemic.queue("mails", Order.class);
+    }
+
+    @Bean
+    Topic<Order> placedOrders(final Coordinator totemic) {
+        return totemic.topic("orders", Order.class);
     }
 }

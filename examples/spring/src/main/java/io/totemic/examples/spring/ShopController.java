@@ -4,38 +4,61 @@
  */
 package io.totemic.examples.spring;
 
-import io.totemic.lock.LeaderElection;
-import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.Locks;
-import io.totemic.map.Entry;
+import io.totemic.lock.Election;
 import io.totemic.map.NotDoneException;
-import io.totemic.map.ReplicatedMap;
-import java.time.Duration;
-import java.util.concurrent.CompletionStage;
+import io.totemic.map.SharedMap;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentMap;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The routes of the service. A method can return the future of an operation, or wait for it on its own thread. */
+/** The routes of the shop. A request that has failed may be sent again, to any instance. */
 @RestController
 class ShopController {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private final ConcurrentMap<String, Long> prices;
+    private final Election election;
+    private final Stock stock;
+    private final BackOffice office;
 
-    private final ReplicatedMap<String, String> settings;
-    private final LeaderElection election;
-    private final Locks orders;
-
-    ShopController(final ReplicatedMap<String, String> settings, final LeaderElection election, final Locks orders) {
-        this.settings = settings;
+    ShopController(
+            final SharedMap<String, Long> prices, final Election election, final Stock stock, final BackOffice office) {
+        this.prices = prices.asMap();
         this.election = election;
-        this.orders = orders;
+        this.stock = stock;
+        this.office = office;
+    }
+
+    @GetMapping("/prices/{item}")
+    ResponseEntity<Long> price(@PathVariable("item") final String item) {
+        return ResponseEntity.of(Optional.ofNullable(prices.get(item)));
+    }
+
+    @PutMapping("/prices/{item}")
+    void setPrice(@PathVariable("item") final String item, @RequestParam("cents") final long cents) {
+        prices.put(item, cents);
+    }
+
+    @PutMapping("/orders/{id}")
+    ResponseEntity<Void> order(@PathVariable("id") final String id, @RequestParam("item") final String item)
+            throws InterruptedException {
+        final Long cents = prices.get(item);
+        if (cents == null) {
+            return ResponseEntity.notFound().build();
+        }
+        stock.sell(new Order(id, item, cents));
+        return ResponseEntity.ok().build();
+    }
+
+    @GetMapping("/latest-order")
+    ResponseEntity<Order> latestOrder() {
+        return ResponseEntity.of(office.latestOrder());
     }
 
     @GetMapping("/leader")
@@ -43,35 +66,8 @@ class ShopController {
         return election.isLeader();
     }
 
-    @GetMapping("/settings/{name}")
-    CompletionStage<ResponseEntity<String>> get(@PathVariable("name") final String name) {
-        return settings.get(name).thenApply(entry -> ResponseEntity.of(entry.map(Entry::value)));
-    }
-
-    @PutMapping("/settings/{name}")
-    CompletionStage<String> put(@PathVariable("name") final String name, @RequestParam("value") final String value) {
-        return settings.put(name, value).thenApply(version -> "version " + version);
-    }
-
-    @PostMapping("/orders/{number}/shipment")
-    ResponseEntity<String> ship(@PathVariable("number") final long number) {
-        final Locks.Attempt attempt = orders.acquire("order " + number, Mode.EXCLUSIVE, PATIENCE)
-                .toCompletableFuture()
-                .join();
-        if (attempt instanceof Locks.Held held) {
-            try (held) {
-                return ResponseEntity.ok("shipped with token " + held.token());
-            }
-        }
-        return unavailable(attempt.toString());
-    }
-
     @ExceptionHandler
     ResponseEntity<String> onNotDone(final NotDoneException failure) {
-        return unavailable(failure.getMessage());
-    }
-
-    private static ResponseEntity<String> unavailable(final String reason) {
-        return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE).body(reason);
+        return ResponseEntity.status(HttpStatus.SERVICE_UNAVAILABLE).body(failure.getMessage());
     }
 }
