@@ -175,6 +175,38 @@ tests:
               summary: "b would not come back from a restart as it runs now: cut-off"
               description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
 
+  - name: one node sees a rolling restart, and another one sees failures
+    interval: 1m
+    input_series:
+      - {series: 'totemic_node_member{instance="a", node="1"}', values: "1x10"}
+      - {series: 'totemic_node_member{instance="a", node="2"}', values: "1x10"}
+      - {series: 'totemic_node_member{instance="a", node="3"}', values: "1x10"}
+      - {series: 'totemic_ring_changes_total{instance="a", cause="leave"}', values: "1 2 3 4x7"}
+      - {series: 'totemic_ring_changes_total{instance="a", cause="join"}', values: "1 2 3 4x7"}
+      - {series: 'totemic_ring_changes_total{instance="b", cause="token-lost"}', values: "1 2 3 4x7"}
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: TotemicRingUnstable
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations:
+              summary: "b has had new rings again and again in the last ten minutes"
+              description: "GET /cluster/history lists them with their cause."
+
+  - name: the same free space is enough for a small state, but not for a large one
+    interval: 1m
+    input_series:
+      - {series: 'totemic_state_disk_free_bytes{instance="a"}', values: "200000000x3"}
+      - {series: 'totemic_state_disk_free_bytes{instance="b"}', values: "200000000x3"}
+      - {series: 'totemic_state_budget_used_bytes{instance="a"}', values: "1000000x3"}
+      - {series: 'totemic_state_budget_used_bytes{instance="b"}', values: "50000000x3"}
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: TotemicDiskNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: b}
+            exp_annotations: {summary: "The disk of b may soon have no room for its state"}
+
   - name: work stops, and two nodes report it
     interval: 15s
     input_series:

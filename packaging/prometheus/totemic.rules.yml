@@ -49,10 +49,15 @@ groups:
           summary: "Nodes disagree whether node {{ $labels.node }} is on the ring: the cluster is split"
 
       - alert: TotemicRingUnstable
-        expr: sum by (job, instance) (increase(totemic_ring_changes_total[10m])) > 5
+        # Repeated failures, or more rings than two rolling restarts make. Nodes that leave or join are no failure.
+        expr: >-
+          sum by (job, instance) (increase(totemic_ring_changes_total{
+            cause!~"start|join|leave|merge-detect|foreign-message|edition|nodelist"}[10m])) >= 2
+          or sum by (job, instance) (increase(totemic_ring_changes_total[10m]))
+            > 4 * count by (job, instance) (totemic_node_member)
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} had {{ $value | humanize }} new rings in ten minutes"
+          summary: "{{ $labels.instance }} has had new rings again and again in the last ten minutes"
           description: "GET /cluster/history lists them with their cause."
 
       - alert: TotemicNodeSick
@@ -186,6 +191,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} would not come back from a restart as it runs now: {{ $labels.outcome }}"
           description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
+
+      - alert: TotemicDiskNearlyFull
+        expr: totemic_state_disk_free_bytes < 4 * totemic_state_budget_used_bytes + 64 * 1024 * 1024
+        for: 30s
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} may soon have no room for its state"
 
       - alert: TotemicCertificateExpiring
         expr: totemic_certificate_expiring == 1
