@@ -33,11 +33,10 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first configuration in docs/develop/pekko.md, taken literally from that page. */
+/** The configuration in docs/start/pekko.md, taken literally from that page. */
 final class GuideConfigurationTest {
 
-    private static final Path GUIDE = Path.of("..", "docs", "develop", "pekko.md");
-    private static final String INDENT = "    ";
+    private static final Path GUIDE = Path.of("..", "docs", "start", "pekko.md");
     private static final Duration FAIL_OVER = Duration.ofSeconds(30);
     private static final Duration SOON = Duration.ofSeconds(5);
 
@@ -85,8 +84,8 @@ final class GuideConfigurationTest {
     private static ClusterConfig configuration() {
         try {
             final String hocon = Files.readAllLines(GUIDE).stream()
-                    .dropWhile(line -> !line.equals(INDENT + "totemic.cluster {"))
-                    .takeWhile(line -> line.startsWith(INDENT))
+                    .dropWhile(line -> !line.equals("totemic.cluster {"))
+                    .takeWhile(line -> !line.equals("```"))
                     .collect(Collectors.joining("\n"));
             return TotemicSettings.of(ConfigFactory.parseString("totemic.node-id = 1\n" + hocon)
                             .withFallback(ConfigFactory.defaultReference())
