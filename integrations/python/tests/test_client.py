@@ -9,10 +9,12 @@ import http
 import logging
 import os
 import queue
+import signal
 import socket
 import threading
 import time
 import unittest
+import unittest.mock
 import urllib.parse
 import uuid
 from collections.abc import Callable
@@ -208,6 +210,53 @@ class ClientTest(unittest.TestCase):
         with jobs.consume(handle):
             self.until(lambda: ("flaky", 2) in attempts)
         self.assertEqual(attempts, [("bad", 1), ("flaky", 1), ("flaky", 2)])
+
+    def test_no_exception_of_a_handler_stops_the_queue(self) -> None:
+        class UnprintableError(Exception):
+            def __repr__(self) -> str:
+                raise NotImplementedError
+
+        failures = [ValueError("x" * 4_000_000), UnprintableError(), SystemExit()]
+        attempts: list[tuple[int, int]] = []
+
+        def handle(job: totemic.Job) -> None:
+            attempts.append((job.value, job.attempt))
+            raise failures[job.value]
+
+        jobs = self.client.queue(self.name)
+        for number in range(len(failures)):
+            jobs.put(number)
+        with jobs.consume(handle, max_attempts=2):
+            self.until(lambda: len(attempts) >= 6)
+        self.assertEqual(sorted(attempts), [(0, 1), (0, 2), (1, 1), (1, 2), (2, 1), (2, 2)])
+
+    def test_a_value_that_python_cannot_read_fails_only_its_job(self) -> None:
+        done: list[object] = []
+        jobs = self.client.queue(self.name)
+        jobs.put(uuid.uuid4())
+        jobs.put("good")
+        unreadable = unittest.mock.patch.object(totemic, "UUID", side_effect=ValueError)
+        with unreadable, jobs.consume(lambda job: done.append(job.value)):
+            self.until(lambda: done)
+        self.assertEqual(done, ["good"])
+
+    def test_a_signal_handler_does_not_wait_for_the_write_that_it_interrupts(self) -> None:
+        entries = self.client.map(self.name)
+        entries.put("first", 0)
+        reasons: list[str] = []
+
+        def handle(number: int, frame: object) -> None:
+            try:
+                entries.put("inner", 1)
+            except totemic.NotDoneError as refusal:
+                reasons.append(refusal.reason)
+            self.relay.is_cut = False
+
+        self.addCleanup(signal.signal, signal.SIGALRM, signal.signal(signal.SIGALRM, handle))
+        self.relay.is_cut = True
+        signal.setitimer(signal.ITIMER_REAL, 0.3)
+        entries.put("outer", 2)
+        self.assertEqual((reasons, entries.get("outer"), entries.get("inner")), (["REFUSED"], 2, None))
 
     def test_an_idle_consumer_is_woken_by_its_heartbeats(self) -> None:
         done: list[str] = []

@@ -51,6 +51,8 @@ _CONSUMERS_MAX = 32
 _BACKOFF_MAX = 6
 _OVERDUE = 1.0
 _CALL_MAX = 5.0
+# A queue keeps less of an error. The text of an exception can be longer than a node accepts a request.
+_ERROR_MAX = 1000
 _FILE_BYTES_MAX = 1 << 22
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
 _IDLE_CONNECTIONS_MAX = 8
@@ -866,6 +868,14 @@ class Leader:
 # Maps and queues
 
 
+class _Turn:
+    """The right to write to one state. A thread can ask for it twice only from a signal handler."""
+
+    def __init__(self) -> None:
+        self.guard = threading.RLock()
+        self.is_taken = False
+
+
 class _State:
     def __init__(self, client: Client, kind: str, name: str) -> None:
         self.name = name
@@ -896,14 +906,19 @@ class _State:
         """Makes a write once. A request lets the state forget all earlier answers, so only one may be under way."""
         deadline = self._deadline()
         turn = self._client._turn_of(self._path)
-        if not turn.acquire(timeout=self._client._timeout):
+        if not turn.guard.acquire(timeout=self._client._timeout):
             raise NotDoneError(f"an earlier write to {self._path} has not ended")
+        is_nested = turn.is_taken
         try:
+            if is_nested:
+                raise NotDoneError(f"a signal handler must not write to {self._path} within another write", "REFUSED")
+            turn.is_taken = True
             while (answer := self._try_to_write(name, {self._kind: self.name, **fields}, deadline)) is None:
                 pass
             return answer
         finally:
-            turn.release()
+            turn.is_taken = is_nested
+            turn.guard.release()
 
     def _try_to_write(self, name: str, fields: _Json, deadline: float) -> _Json | None:
         """None if the state has lost the session, and the write was certainly not made."""
@@ -1275,7 +1290,7 @@ class Consumer:
     def _on_news(self, enrolment: _Enrolment, news: _Json) -> None:
         enrolment.after = news["last"]
         for each in news["jobs"]:
-            job = Job(each["id"], _from_wire(each["value"]), each["attempt"], each["token"], enrolment)
+            job = Job(each["id"], each["value"], each["attempt"], each["token"], enrolment)
             enrolment.jobs[each["number"]] = job
             self._begin(job, each["number"])
         for number in news["lost"]:
@@ -1308,12 +1323,16 @@ class Consumer:
 
     def _handle(self, job: Job) -> _Json:
         try:
+            # Here, so that a value that Python cannot read fails only its own job.
+            job.value = _from_wire(job.value)
             result = self._handler(job)
             if inspect.iscoroutine(result) or inspect.isgenerator(result) or inspect.isasyncgen(result):
                 raise TypeError(_NOT_RUN)
-        except Exception as failure:
+        except BaseException as failure:
             _LOG.exception("Job %s of queue %s has failed", job.id, self._queue.name)
-            error = repr(failure).encode(errors="replace").decode()
+            error = type(failure).__name__
+            with contextlib.suppress(Exception):
+                error = repr(failure)[:_ERROR_MAX].encode(errors="replace").decode()
             return {"ending": "REJECTED" if isinstance(failure, RejectJobError) else "FAILED", "error": error}
         return {"ending": "DONE"}
 
@@ -1362,7 +1381,7 @@ class Client:
             raise ValueError("give token or token_file, with a token from the nodes' --client-token-file")
         self._timeout = timeout
         self._held: set[Lock] = set()
-        self._turns: dict[str, threading.Lock] = {}
+        self._turns: dict[str, _Turn] = {}
         tls = _Trust(ca_file).context
         self._servers = [_Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
         attachment = self._attachment = _Attachment(self._servers, self.name, session_timeout)
@@ -1379,7 +1398,10 @@ class Client:
         At the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
         """
         if any(lock._table == "locks" and lock.name == key for lock in self._locks_of_thread()):
-            raise RuntimeError(f"this thread holds {key!r} already, and would wait for itself")
+            raise RuntimeError(
+                f"this thread holds {key!r} already, and would wait for itself. With a pool of threads or asyncio,"
+                " take and release a lock within one function"
+            )
         return self._acquire({"key": key, "shared": shared}, timeout)
 
     def election(self, name: str, *, value: str | None = None, timeout: float | None = None) -> Lock:
@@ -1465,10 +1487,10 @@ class Client:
         with self._attachment.changed:
             return [lock for lock in self._held if lock._thread is threading.current_thread()]
 
-    def _turn_of(self, state: str) -> threading.Lock:
+    def _turn_of(self, state: str) -> _Turn:
         self._attachment.check_process()
         with self._attachment.changed:
-            return self._turns.setdefault(state, threading.Lock())
+            return self._turns.setdefault(state, _Turn())
 
     def _read_token(self) -> str:
         """The file is read again each second, so that a token can be replaced while the client runs."""
