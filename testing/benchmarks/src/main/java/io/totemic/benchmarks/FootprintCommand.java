@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "footprint",
         description =
                 "Processor time, resident memory, allocated bytes per delivered message and pauses of the collector,"
-                        + " of three nodes that are idle and that send at a rate.")
+                        + " of three nodes that are idle and that send at a rate. Fails above 250 MiB.")
 final class FootprintCommand extends Scenario {
 
     private static final int NODES = 3;

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 /** Measures a queue against a map, and whether waiting jobs and subscribers make each other dearer. All are durable. */
 @Command(
         name = "messaging",
-        description = "Three nodes in one JVM: a queue beside a map, many waiting jobs, and many subscribers.")
+        description = "Three nodes in one JVM: a queue beside a map, many waiting jobs, and many subscribers."
+                + " Fails if the queue has less than a third of the map's rate, or if a cost more than doubles.")
 final class MessagingCommand extends CrowdScenario {
     private static final String VALUE = "v".repeat(100);
     private static final int SUBSCRIBERS = 1_000;

@@ -25,7 +25,8 @@ import picocli.CommandLine.Option;
 /** Measures how late entries with a long TTL end, while others are written with a short one and the cores are busy. */
 @Command(
         name = "ttl",
-        description = "Three nodes in one JVM share a durable map: how late a long TTL ends on a loaded machine.")
+        description = "Three nodes in one JVM share a durable map: how late a long TTL ends on a loaded machine."
+                + " Fails if an entry expires early, or over 2 s late.")
 final class TtlCommand extends LargeStateScenario {
     private static final int ENTRIES = 30;
     private static final long LATE_MAX_MS = 2_000;

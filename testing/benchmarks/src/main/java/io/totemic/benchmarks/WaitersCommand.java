@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what a grant costs while few and while many requests wait for the same lock. */
-@Command(name = "waiters", description = "Three nodes in one JVM share a lock: a grant among 100 and 10 000 waiters.")
+@Command(
+        name = "waiters",
+        description = "Three nodes in one JVM share a lock: a grant among 100 and 10 000 waiters."
+                + " Fails if its cost more than doubles.")
 final class WaitersCommand extends CrowdScenario {
     /** A queue whose length stays the same: each holder releases at once, and a new request takes the last place. */
     private final class Line {

@@ -20,7 +20,8 @@ import picocli.CommandLine.Option;
 /** Measures what a write costs beside few and beside many listeners that follow other keys. */
 @Command(
         name = "watchers",
-        description = "Three nodes in one JVM share a map: a put beside 100 and 10 000 watchers of other keys.")
+        description = "Three nodes in one JVM share a map: a put beside 100 and 10 000 watchers of other keys."
+                + " Fails if its cost more than doubles.")
 final class WatchersCommand extends CrowdScenario {
     @Option(names = "--rounds", defaultValue = "5", description = "Rounds; by default ${DEFAULT-VALUE}.")
     private int rounds;

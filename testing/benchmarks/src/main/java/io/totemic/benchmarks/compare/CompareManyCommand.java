@@ -23,7 +23,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "compare-many",
         description = "Runs many idle daemons of Totemic with silence: 900, and then of Corosync. Measures their"
-                + " traffic, and for how long a cut host stops delivery. Needs root.")
+                + " traffic, and for how long a cut host stops delivery. Fails above 1.5 s, or above 4 s if the"
+                + " daemons share cores. Needs root.")
 public final class CompareManyCommand extends Scenario {
     private static final List<String> DEFAULT_TIMERS = List.of("token: 3000", "token_coefficient: 650");
     private static final long GAP_WITH_SILENCE_MS = 1_500;

@@ -25,6 +25,7 @@ import org.jgroups.protocols.raft.RAFT;
 /** The sections of {@code bench all} that call a replicated map. */
 public record MapSections(Timing timing, Report report, RingOptions options, int nodes) {
     private static final String TOTEMIC = "Totemic, direct callbacks";
+    private static final String DEFAULTS = "Totemic, default settings";
     private static final String MAJORITY = "Totemic, confirmed by a majority";
     private static final String LEASED = "Totemic, leased reads";
     private static final String BASELINE = "the other build";
@@ -63,11 +64,11 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
                         .rate("writes, with callbacks that may block", WRITES.toString()));
     }
 
-    /** Writes that are answered when a majority has synced them. */
+    /** Writes that are answered when a majority has synced them, as those of an embedded node are by default. */
     public Section durable(final Network network) {
         return new Section(
-                entrants(plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES), true, TOTEMIC, TCP, UDP),
-                samples -> writes(new RivalTable().of(samples, TOTEMIC, RAFT), "durable writes"));
+                entrants(plan(network, WRITES, LEADER_WRITES, SINGLE_WRITES), true, DEFAULTS, TCP, UDP),
+                samples -> writes(new RivalTable().of(samples, DEFAULTS, RAFT), "durable writes"));
     }
 
     /** The writes of this build, beside those of the build in that directory. */
@@ -120,7 +121,7 @@ public record MapSections(Timing timing, Report report, RingOptions options, int
                         ? List.of("--udp=" + name.equals(UDP))
                         : List.of(
                                 "--leased=" + name.equals(LEASED),
-                                "--direct=" + !name.equals(LEASED),
+                                "--direct=" + !(name.equals(LEASED) || name.equals(DEFAULTS)),
                                 "--majority=" + name.equals(MAJORITY)));
         return new MapCluster(hosts, nodes, isRaft ? "raft" : "totemic", arguments, options.isKept());
     }
