@@ -266,3 +266,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations: {summary: "The certificate of a has expired, so clients cannot connect"}
+
+  - interval: 1m
+    input_series:
+      - {series: 'totemic_lost_names{instance="a"}', values: 0 0 3 3 0}
+    alert_rule_test:
+      - {eval_time: 1m, alertname: TotemicNameLost}
+      - eval_time: 3m
+        alertname: TotemicNameLost
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "a can no longer resolve the names of nodes that run"
+              description: "The log names them. Restart no node until the name server or the names are repaired."

@@ -192,6 +192,14 @@ groups:
           summary: "{{ $labels.instance }} would not come back from a restart as it runs now: {{ $labels.outcome }}"
           description: "Its configuration file or key file has changed. totemic status names the cause and the remedy."
 
+      - alert: TotemicNameLost
+        expr: totemic_lost_names > 0
+        for: 15s
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} can no longer resolve the names of nodes that run"
+          description: "The log names them. Restart no node until the name server or the names are repaired."
+
       - alert: TotemicDiskNearlyFull
         expr: totemic_state_disk_free_bytes < 4 * totemic_state_budget_used_bytes + 64 * 1024 * 1024
         for: 30s

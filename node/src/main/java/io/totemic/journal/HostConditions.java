@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
-    private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of());
+    private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of(), Set.of());
     private volatile ClientBudget clients = new ClientBudget(0);
     private volatile Optional<NextStart> nextStart = Optional.empty();
     private volatile Optional<ServedCertificate> certificate = Optional.empty();

@@ -12,6 +12,7 @@ import io.totemic.client.wire.TlsSocket;
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import io.totemic.management.access.PemFiles;
+import io.totemic.node.ThisBuild;
 import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,6 +95,11 @@ final class PreparedKeepersTest {
         start(2);
         start(3);
         HOSTS.forEach(host -> awaitStatus(host, "/ready?for=rollout", 200));
+        assertThat(get(1, "/cluster/status?format=text").body())
+                .contains("version " + ThisBuild.text() + " on nodes 1 2 3");
+        assertThat(get(1, "/metrics").body())
+                .containsPattern("\ntotemic_state_disk_free_bytes [1-9]")
+                .contains("\ntotemic_lost_names 0");
         assertThat(Commands.run(totemic("lock --folder " + clients + " first -- echo locked")))
                 .isEqualTo(new Commands.Result(0, "locked\n"));
 

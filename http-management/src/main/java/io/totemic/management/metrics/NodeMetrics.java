@@ -115,6 +115,10 @@ public final class NodeMetrics {
                 "link_faults",
                 "Faulty links that keep nodes off the ring.",
                 view.membership().linkFaults().size());
+        families.gauge(
+                "lost_names",
+                "Names of this node and of the nodes that it hears which no longer resolve.",
+                sources.host().links().lostNames().size());
     }
 
     private void messages() {

@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -273,8 +275,10 @@ final class LinkPort implements AutoCloseable {
         for (final UdpLink link : links) {
             link.socket().held().forEach(port -> ports.put(port, link.number()));
         }
+        final Set<String> lostNames =
+                Stream.of(links).flatMap(link -> link.addresses().lostNames()).collect(Collectors.toSet());
         final LinkState state =
-                new LinkState(addresses().resolved(), problem(), monitor.statuses(System.nanoTime()), ports);
+                new LinkState(addresses().resolved(), problem(), monitor.statuses(System.nanoTime()), ports, lostNames);
         if (!state.equals(reported)) {
             reported = state;
             stateListener.accept(state);

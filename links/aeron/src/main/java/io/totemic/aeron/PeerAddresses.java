@@ -29,6 +29,7 @@ import org.slf4j.Logger;
  * The nodes of the nodelist and their addresses. Names are resolved by a separate thread, because that may take as long
  * as a resolver likes. Names that are not known yet are looked up again and again, and so are those of peers that are
  * not heard, because they may come back with another address. So is the name of this node while it leads elsewhere.
+ * The other names are only tried, so that an operator learns of a lost name server before the next restart needs it.
  *
  * <p>Each node has a number, from 0 on, in the order in which nodes were listed. It keeps the number as long as the
  * link exists, even if it is removed and listed again. So what refers to a number remains valid when the nodelist
@@ -64,6 +65,9 @@ final class PeerAddresses implements AutoCloseable {
         private volatile boolean isResolved;
         private volatile boolean isHeard;
         private volatile boolean isReportedUnknown;
+
+        /** Whether the name has failed its last trial, while its address was in use. */
+        private volatile boolean isNameLost;
 
         Entry(final NodeId node, final String host) {
             this.node = node;
@@ -228,6 +232,11 @@ final class PeerAddresses implements AutoCloseable {
         return resolved;
     }
 
+    /** The names of this node and of peers that are heard, which no longer resolve. */
+    Stream<String> lostNames() {
+        return Stream.of(entries).filter(entry -> entry.isNameLost).map(entry -> entry.host);
+    }
+
     /** Address of this node; null while it is not known. */
     InetSocketAddress own() {
         return entries[self].known;
@@ -289,7 +298,7 @@ final class PeerAddresses implements AutoCloseable {
         return isAtItsAddress;
     }
 
-    /** Sets whether a peer is heard at its address; while it is, its name is not looked up again. */
+    /** Sets whether a peer is heard at its address; while it is, it keeps that address. */
     void isHeard(final int number, final boolean isHeard) {
         entries[number].heard(isHeard);
     }
@@ -308,6 +317,7 @@ final class PeerAddresses implements AutoCloseable {
             while (isToBeContinued()) {
                 lookUpAll();
                 firstLookups.countDown();
+                tryNamesInUse();
                 Thread.sleep(isComplete() && !isMisplaced(entries) ? AWAY_INTERVAL_MS : UNKNOWN_INTERVAL_MS);
             }
         } catch (final InterruptedException closed) {
@@ -327,6 +337,32 @@ final class PeerAddresses implements AutoCloseable {
             }
         }
         warnOfLoopback(current);
+    }
+
+    private void tryNamesInUse() {
+        final Entry[] current = entries;
+        for (final Entry entry : current) {
+            final boolean isInUse = entry.isName() && entry.isResolved && (entry == current[self] || entry.isHeard);
+            final boolean isLost = isInUse && !resolves(entry.host);
+            if (isLost && !entry.isNameLost) {
+                LOG.warn(
+                        "{}, the address of node {}, no longer resolves. The cluster goes on, but restart no node"
+                                + " until the name server or the name is repaired",
+                        entry.host,
+                        entry.node);
+            } else if (isInUse && !isLost && entry.isNameLost) {
+                LOG.info("{}, the address of node {}, resolves again", entry.host, entry.node);
+            }
+            entry.isNameLost = isLost;
+        }
+    }
+
+    private boolean resolves(final String name) {
+        try {
+            return !names.lookUp(name).isEmpty();
+        } catch (final UnknownHostException unknown) {
+            return false;
+        }
     }
 
     /** Whether this node has an address at which its peers cannot reach this host, as a stale answer gives it. */

@@ -117,6 +117,26 @@ final class PeerAddressesTest {
         }
     }
 
+    @Test
+    void shouldReportANameInUseThatNoLongerResolvesAndKeepItsAddress() throws InterruptedException {
+        names.put("db1", List.of("127.0.0.1"));
+        names.put("db2", List.of("127.0.0.2"));
+        try (PeerAddresses addresses = addresses("db1", "db2", "db3")) {
+            addresses.isHeard(1, true);
+
+            names.remove("db2");
+
+            awaitUntil(() -> addresses.lostNames().findAny().isPresent());
+            assertThat(addresses.lostNames()).containsExactly("db2");
+            assertThat(received()).contains("db2, the address of node 2, no longer resolves");
+            assertThat(of(addresses, 1)).isEqualTo("127.0.0.2");
+
+            names.put("db2", List.of("127.0.0.2"));
+
+            awaitUntil(() -> addresses.lostNames().findAny().isEmpty());
+        }
+    }
+
     /** It may have moved while this node was away. */
     @Test
     void shouldSendToAPeerWhereItIsHeardIfThatIsNotAtItsAddress() {

@@ -23,16 +23,19 @@ import java.util.stream.Collectors;
  * @param problem why this node has no port; empty if it has one
  * @param links each link to each peer, ordered by link and peer
  * @param ports the ports that this node holds, at former addresses too, each with the number of its link
+ * @param lostNames the names of this node and of the peers that it hears, which no longer resolve
  */
 public record LinkState(
         Map<NodeId, InetAddress> addresses,
         String problem,
         List<LinkStatus> links,
-        Map<InetSocketAddress, Integer> ports) {
+        Map<InetSocketAddress, Integer> ports,
+        Set<String> lostNames) {
     public LinkState {
         addresses = Map.copyOf(addresses);
         links = List.copyOf(links);
         ports = Map.copyOf(ports);
+        lostNames = Set.copyOf(lostNames);
     }
 
     /** Whether this link holds this port. */
