@@ -51,7 +51,8 @@ public interface Quorum {
 
     /**
      * Changes the votes of a node at all members, like {@code corosync-quorumtool -v}. Refused if quorum would then
-     * require more votes than are present.
+     * require more votes than are present. A node forgets these votes when it restarts, so locks still need a majority
+     * by the nodelist, unless a part without that majority has made the call.
      *
      * @param votes 0..1000000
      */

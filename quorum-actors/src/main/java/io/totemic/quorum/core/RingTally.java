@@ -49,6 +49,9 @@ public final class RingTally {
     /** The votes of the device before a reload lowered them, until a ring has delivered that news; otherwise 0. */
     private int deviceVotesBeforeReload;
 
+    /** Whether the last votes that were set by hand were set by a majority, which has given up no absent node. */
+    private boolean wereVotesSetByMajority;
+
     private boolean isCounting;
     private NodeSet members = NodeSet.EMPTY;
     private RingId ringId;
@@ -235,6 +238,10 @@ public final class RingTally {
             refuse(sender, change, refusal.get(), out);
             return;
         }
+        if (change.parameter() != QuorumMessage.Parameter.CANCEL_WAIT_FOR_ALL) {
+            wereVotesSetByMajority = countedBy().roster().isMajority(members)
+                    && (wereVotesSetByMajority || change.parameter() == QuorumMessage.Parameter.NODE_VOTES);
+        }
         rosters.onMessage(sender, change, out);
         if (sender.equals(self) && change.ticket() != 0) {
             out.add(new QuorumEffect.Answer(
@@ -348,6 +355,19 @@ public final class RingTally {
     /** The latest count, whether it was published or not; empty while the roster is not agreed, or changes. */
     public Optional<QuorumExplanation> settledCount() {
         return rosters.isSettled() ? Optional.of(rosters.explanation()) : Optional.empty();
+    }
+
+    /**
+     * Whether this node counts by votes that were set by hand, and that running nodes may have forgotten in a restart.
+     * Those nodes count by the roster, so a part that has quorum only by such votes may not be the only one.
+     */
+    public boolean hasForgettableVotes() {
+        if (!wereVotesSetByMajority) {
+            return false;
+        }
+        final Roster roster = countedBy().roster();
+        return own.nodes().entrySet().stream()
+                .anyMatch(node -> node.getValue().votes() != roster.votesOf(node.getKey()));
     }
 
     /** Whether the members are about to agree on another roster. */
@@ -581,6 +601,9 @@ public final class RingTally {
         final List<String> notices = new ArrayList<>(rosters.notices());
         if (isSynchronised && deviceReports == null && device.votes() > 0) {
             notices.add("The quorum device has no vote until all members run a build that counts it");
+        }
+        if (hasForgettableVotes()) {
+            notices.add(RosterNotices.VOTES_BY_HAND);
         }
         return notices;
     }

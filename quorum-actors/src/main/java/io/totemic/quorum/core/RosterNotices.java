@@ -15,6 +15,11 @@ final class RosterNotices {
     static final String EARLIER_BUILD =
             "To give up absent nodes while a quorum device is counted, first upgrade all members";
 
+    static final String VOTES_BY_HAND =
+            "Votes were set by hand. A node that restarts forgets them, so two parts of a split cluster could have"
+                    + " quorum, and locks still need a majority by the nodelist. Set quorum_votes in all files, and"
+                    + " run corosync-cfgtool -R";
+
     private RosterNotices() {}
 
     static String onlyByDevice(final QuorumExplanation now) {

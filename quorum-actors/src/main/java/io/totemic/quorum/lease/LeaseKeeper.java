@@ -152,8 +152,11 @@ public final class LeaseKeeper {
     /** Subscribers are about to receive this status of the vote count. Returns whether its ring is primary. */
     public boolean onStatus(final QuorumStatus status, final RingTally count) {
         final long nowNs = time.nowNs();
-        final PrimaryRule rule = LeaseStart.ruleOf(
+        final PrimaryRule bySettings = LeaseStart.ruleOf(
                 count.countedBy(), term.isFenced(), status.device().votes());
+        final PrimaryRule rule = count.hasForgettableVotes() && !term.isFenced()
+                ? new PrimaryRule(bySettings.votes(), bySettings.tieBreaker(), PrimaryRule.Trust.NOTHING)
+                : bySettings;
         final boolean isMajorityEnough = isMajorityEnough(count);
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
         if (count.countedBy().hasProvider()) {

@@ -6,6 +6,7 @@ package io.totemic.simulation.numbers;
 
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.TotemicClient;
 import io.totemic.config.ClusterConfig;
@@ -95,6 +96,45 @@ final class GrowingTokensTest {
     void shouldGrantGreaterTokenAfterTheSurvivorWasGivenMoreVotes() {
         expectGreaterTokenAfter(
                 cluster -> cluster.await(cluster.totemic(3).quorum().setVotes(NodeId.of(3), 3), LONG));
+    }
+
+    /** Nodes 1 and 2 forget the votes in a restart. As in Corosync, two parts are then quorate, which P1 reports. */
+    @Test
+    void shouldGrantOnlyOnceBesideANodeThatWasGivenMostVotesByHand() {
+        assertThatThrownBy(() -> THREE.check(GrowingTokensTest::splitAfterVotesByHand))
+                .hasMessageContaining("P1 PrimaryUniqueness")
+                .hasMessageNotContaining("P6 LeaseExclusion");
+    }
+
+    private static void splitAfterVotesByHand(final SimulatedCluster cluster) {
+        giveHosts(cluster);
+        final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "locks"));
+        grant(cluster.start(), locks.on(3));
+        cluster.await(cluster.totemic(1).quorum().setVotes(NodeId.of(3), 3), LONG);
+
+        leaveNodeThreeBehind(cluster);
+        grant(cluster, locks.on(2));
+
+        cluster.expectQuorate(3);
+        assertThat(cluster.await(locks.on(3).acquire("report", LockTable.Mode.EXCLUSIVE, Duration.ZERO), LONG))
+                .isInstanceOf(Locks.NotHeld.class);
+        assertThat(cluster.await(cluster.totemic(3).quorum().status(), LONG).notices())
+                .anyMatch(notice -> notice.startsWith("Votes were set by hand"));
+    }
+
+    @Test
+    void shouldGrantAgainWhenTheNodeWithMostVotesGivesUpTheOthers() {
+        THREE.check(cluster -> {
+            giveHosts(cluster);
+            final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "locks"));
+            final Place before = grant(cluster.start(), locks.on(3));
+            cluster.await(cluster.totemic(1).quorum().setVotes(NodeId.of(3), 3), LONG);
+
+            cluster.crash(1, 2).runFor(Duration.ofSeconds(10));
+            cluster.await(cluster.totemic(3).quorum().setExpectedVotes(3), LONG);
+
+            assertThat(grant(cluster, locks.on(3))).isGreaterThan(before);
+        });
     }
 
     @Test
