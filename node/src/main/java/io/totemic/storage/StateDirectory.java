@@ -10,6 +10,8 @@ import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.quorum.RosterFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -46,6 +48,7 @@ public final class StateDirectory implements AutoCloseable {
             throws IOException {
         this.own = own;
         this.lock = lock;
+        refuseToSplitOff(config);
         for (final NodeFolder other : neighbours(config)) {
             if (Files.exists(other.offer())) {
                 take(other);
@@ -107,6 +110,29 @@ public final class StateDirectory implements AutoCloseable {
             LockSupport.parkNanos(LOCK_PAUSE_NS);
         }
         throw new IOException("another node " + own.node() + " is running on it. Give each its own system.state_dir");
+    }
+
+    /**
+     * A tool that numbers nodes by their position, and knows only this host, writes such a nodelist. Under its former
+     * id, the roster would deny this node quorum.
+     */
+    private void refuseToSplitOff(final ClusterConfig config) throws IOException {
+        final StateFiles files = StateFiles.in(own.directory());
+        if (config.nodeList().nodes().size() > 1
+                || new RosterFile(files, own.node()).read().record().isPresent()) {
+            return;
+        }
+        for (final NodeFolder other : NodeFolder.allIn(own.directory())) {
+            final RosterFile.Found found = new RosterFile(files, other.node()).read();
+            final NodeSet nodes =
+                    found.record().map(record -> record.agreed().nodes()).orElse(NodeSet.EMPTY);
+            if (nodes.size() > 1 && found.clusterName().equals(config.totem().clusterName()) && !other.isInUse()) {
+                throw new IOException("this host was node " + other.node() + " of nodes " + nodes
+                        + ", and would begin a second cluster of the same name as the only node " + own.node()
+                        + ". Correct the nodelist, or give up the old cluster. "
+                        + StoredState.remedy(own.directory().toString(), other.node()));
+            }
+        }
     }
 
     /** What this host has stored under other ids, as it does if ids come from addresses that change. */

@@ -195,6 +195,19 @@ final class StoredStateTest {
     }
 
     @Test
+    void shouldNotLetAMemberBeginAloneUnderAnotherId() throws IOException {
+        final NodeId former = NodeId.of(3);
+        final Roster ofTwo = new Roster(new TreeMap<>(Map.of(SELF, 1, former, 1)), 2, TallyModes.PLAIN);
+        new RosterFile(StateFiles.in(directory), former)
+                .write(new RosterRecord(5, ofTwo, Optional.empty(), RECORD.identity()), "shop");
+
+        assertThatThrownBy(() -> StateDirectory.open(config("shop", 1), SELF, Runnable::run))
+                .hasMessageContainingAll("this host was node 3", "set-aside " + directory + " --node-id 3");
+        StateDirectory.open(config("shop", 3), SELF, Runnable::run).close();
+        StateDirectory.open(config("other", 1), SELF, Runnable::run).close();
+    }
+
+    @Test
     void shouldSetAForeignRosterAsideUnlessThereIsData() throws IOException {
         final StateFiles files = StateFiles.in(directory);
         new RosterFile(files, SELF).write(RECORD, "trial");

@@ -47,7 +47,7 @@ public record StartOutlook(NodeId self, ConfigEdition running, KeyState keys) {
             final ConfigEdition next, final List<Integer> keyIds, final Optional<String> refusal) {
         if (next.config().nodeList().find(self).isEmpty()) {
             return Optional.of(failure("the nodelist in " + next.file() + " does not have node " + self
-                    + "; put it back, or stop this node if it is to be removed"));
+                    + "; put it back, or stop this node if it is to be removed or to get another id"));
         }
         final boolean isKeyOther = keys.active() != 0 && !keyIds.isEmpty() && !keyIds.contains(keys.active());
         final ProtectionConfig protection = next.config().protection();
@@ -78,7 +78,8 @@ public record StartOutlook(NodeId self, ConfigEdition running, KeyState keys) {
                 .map(why -> new NextStart(
                         NextStart.Outcome.DIFFERS,
                         "a restart would apply " + next.file() + " on this node alone, which the last reload has not"
-                                + " applied (" + why + "); undo the change, or complete it on all hosts"));
+                                + " applied (" + why + "); undo the change, or complete it on all hosts."
+                                + " If the others have applied it, restart this node"));
     }
 
     /** What a start would do if the file has replaced all addresses of this node by some that this host lacks. */

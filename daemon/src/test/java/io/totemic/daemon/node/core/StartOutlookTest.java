@@ -84,7 +84,8 @@ final class StartOutlookTest {
                 .contains(new NextStart(
                         NextStart.Outcome.DIFFERS,
                         "a restart would apply c.conf on this node alone, which the last reload has not applied"
-                                + " (it needs a restart); undo the change, or complete it on all hosts"));
+                                + " (it needs a restart); undo the change, or complete it on all hosts."
+                                + " If the others have applied it, restart this node"));
         assertThat(after("token: 3000", "# a comment", IN_USE)).isEmpty();
     }
 
