@@ -57,6 +57,8 @@ public final class Activities {
 
     /** Stops and forgets all activities of this kind, so that a later call waits only for those that are newer. */
     public CompletionStage<Void> stop(final Kind kind) {
+        // A handler that closes its application would wait for itself.
+        ExitWatch.blame(Thread.currentThread());
         final List<Activity> chosen;
         synchronized (this) {
             isStopping = true;

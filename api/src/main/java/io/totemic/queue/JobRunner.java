@@ -6,6 +6,7 @@ package io.totemic.queue;
 
 import io.totemic.PayloadCodec;
 import io.totemic.async.Activities;
+import io.totemic.async.ExitWatch;
 import io.totemic.async.Gate;
 import io.totemic.async.JobObserver;
 import io.totemic.log.NodeLoggers;
@@ -85,10 +86,22 @@ final class JobRunner<T> {
         final ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(loader);
         try {
-            decodeAndStart(delivery, end.andThen(how -> gate.leave()));
+            // A handler that has closed its application may still return.
+            final CompletableFuture<JobEnd> first = new CompletableFuture<>();
+            final var unused = first.thenAccept(end.andThen(how -> gate.leave()));
+            ExitWatch.run(() -> decodeAndStart(delivery, first::complete), () -> onExit(delivery, first::complete));
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }
+    }
+
+    private void onExit(final Delivery delivery, final Consumer<JobEnd> end) {
+        QUEUE.warn(
+                "Queue {}: job {} ends this application in attempt {}, which counts as the loss of its consumer",
+                source.queue,
+                Shown.text(delivery.claim().id()),
+                delivery.attempt());
+        end.accept(JobEnd.ABANDONED);
     }
 
     private void decodeAndStart(final Delivery delivery, final Consumer<JobEnd> end) {

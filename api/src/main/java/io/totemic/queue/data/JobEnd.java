@@ -15,7 +15,7 @@ public record JobEnd(Ending ending, String error, Integer retryAfterS, boolean i
 
     public static final JobEnd RETURNED = of(Ending.RETURNED, "");
 
-    /** What a node reports for a client that it has lost. The text is part of the stored format. */
+    /** For a lost client, and a handler that ends its process. The text is part of the stored format. */
     public static final JobEnd ABANDONED = of(Ending.FAILED, "its client has stopped answering");
 
     public static final JobEnd WHOLE = new JobEnd(Ending.DONE, "", null, false, true);
