@@ -7,6 +7,7 @@ package io.totemic.spring;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -93,6 +94,9 @@ record BeanMethod<A extends Annotation>(BeanFactory beans, String bean, Class<?>
                                 .noneMatch(each -> AnnotatedElementUtils.hasAnnotation(each, Async.class)),
                 "with @Async it would count as done before it has run: leave that out, or return a CompletableFuture");
         final Object target = beans.getBean(bean);
+        require(
+                !AopUtils.isCglibProxy(target) || !Modifier.isFinal(method.getModifiers()),
+                "it must not be final, because the proxy of its bean would call it without its fields");
         final Method invocable = AopUtils.selectInvocableMethod(method, target.getClass());
         ReflectionUtils.makeAccessible(invocable);
         return arguments -> {

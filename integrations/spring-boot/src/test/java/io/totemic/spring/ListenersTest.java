@@ -42,6 +42,8 @@ import org.slf4j.MDC;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.scheduling.annotation.Async;
 
 /** Annotated methods, and all that the application has opened by hand, from the start of a context to its close. */
@@ -282,6 +284,12 @@ final class ListenersTest {
         void run(final Mail mail) {}
     }
 
+    @Scope(proxyMode = ScopedProxyMode.TARGET_CLASS)
+    static class Unproxied {
+        @JobListener("a")
+        final void run(final Mail mail) {}
+    }
+
     static class Plain {
         @JobListener("a")
         void run(final Mail mail) {}
@@ -294,6 +302,7 @@ final class ListenersTest {
                 .hasStackTraceContaining("@RepeatedJob on WrongCron.run: the cron expression");
         assertThatThrownBy(() -> start("alone=true", Generic.class)).hasStackTraceContaining("put them into a record");
         assertThatThrownBy(() -> start("alone=true", Unawaited.class)).hasStackTraceContaining("with @Async");
+        assertThatThrownBy(() -> start("alone=true", Unproxied.class)).hasStackTraceContaining("must not be final");
         assertThatThrownBy(() -> start("alone=true queues.a.slots=0", Plain.class))
                 .hasStackTraceContaining("totemic.queues.a.slots is 0");
         assertThatThrownBy(() -> start("alone=true queues.a.slot=2", Plain.class))

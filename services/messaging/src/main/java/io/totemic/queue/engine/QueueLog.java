@@ -72,8 +72,9 @@ final class QueueLog {
             case LOST -> QUEUE.warn("Queue {}: job {} has lost an attempt, because {}", queue, job, detail);
             case RESCHEDULED -> QUEUE.info("Queue {}: the schedule of job {} changes {}", queue, job, detail);
             case UNDECLARED ->
-                QUEUE.info(
-                        "Queue {}: job {} ({}) is removed, because no instance declares it any more",
+                QUEUE.warn(
+                        "Queue {}: job {} ({}) is removed, because no running instance declares it. If only some"
+                                + " instances are to run it, declare it on all, and disable the consumers of the others",
                         queue,
                         job,
                         detail);

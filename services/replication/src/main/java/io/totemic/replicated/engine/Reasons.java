@@ -160,7 +160,8 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
                     + (shortage.absent().isEmpty()
                             ? ""
                             : ". " + has(shortage.absent()).replaceFirst("n", "N")
-                                    + " no replica here; if that is for good, change the nodelist");
+                                    + " no replica here. Each application that runs must open the state;"
+                                    + " if a node is gone for good, change the nodelist");
         }
         if (shortage.restores().differ() || (shortage.restores().isAny() && !shortage.isLost())) {
             return RestoreReasons.ofRefusal(shortage.restores(), awayIn(shortage));
