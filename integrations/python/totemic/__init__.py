@@ -1309,17 +1309,27 @@ class Consumer:
             with self._slots:
                 ending = {"ending": "RETURNED"} if job.is_lost or self._is_closed else self._handle(job)
         finally:
+            self._end(enrolment, number, ending)
+
+    def _end(self, enrolment: _Enrolment, number: int, ending: _Json) -> None:
+        """A move may list the job while its end is confirmed. The next node must then hear of the end too."""
+        fields = {**ending, "consumer": enrolment.fields["consumer"], "number": number}
+        while True:
+            epoch = enrolment.session.epoch
             try:
-                fields = {**ending, "consumer": enrolment.fields["consumer"], "number": number}
                 if not enrolment.is_over():
                     self._attachment.ask("end-job", fields, self._queue._deadline(), enrolment.session)
             except NotDoneError as failure:
-                _LOG.warning("Job %s of queue %s may run again: %s", job.id, self._queue.name, failure)
+                _LOG.warning(
+                    "Job %s of queue %s may run again: %s", enrolment.jobs[number].id, self._queue.name, failure
+                )
                 self._drop(enrolment)
             with self._attachment.changed:
-                del enrolment.jobs[number]
-                self._handlers.discard(threading.current_thread())
-                self._attachment.changed.notify_all()
+                if enrolment.is_over() or enrolment.session.epoch == epoch:
+                    del enrolment.jobs[number]
+                    self._handlers.discard(threading.current_thread())
+                    self._attachment.changed.notify_all()
+                    return
 
     def _handle(self, job: Job) -> _Json:
         try:

@@ -379,16 +379,20 @@ final class ClientConsumer {
         }
 
         private void settle(final long job, final JobEnd how) {
-            call(
-                    (now, ms) -> Call.EndJob.of(
-                            session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how),
-                    answer -> {
-                        claims.remove(job);
-                        final CompletableFuture<Boolean> verdict = verdicts.remove(job);
-                        if (how.ending() == Ending.DONE) {
-                            verdict.complete(ClientQueue.isAccepted(answer));
-                        }
-                    });
+            final long epoch = session.epoch();
+            final Lane.Draft end = (now, ms) ->
+                    Call.EndJob.of(session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how);
+            call(end, answer -> {
+                claims.remove(job);
+                final CompletableFuture<Boolean> verdict = verdicts.remove(job);
+                if (how.ending() == Ending.DONE) {
+                    verdict.complete(ClientQueue.isAccepted(answer));
+                }
+                // The answer may be that of the last node. The next one keeps the job's slot until it hears the end.
+                if (session.epoch() != epoch) {
+                    call(end, repeated -> {});
+                }
+            });
         }
 
         void end() {

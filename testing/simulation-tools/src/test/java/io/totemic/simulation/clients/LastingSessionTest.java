@@ -229,6 +229,29 @@ final class LastingSessionTest {
         assertThat(await(queues.get(0).counts())).isEqualTo(new JobCounts(0, 0, 0, 0));
     }
 
+    /** The node that the client has left still confirms the end of a job that the client has taken along. */
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
+    void shouldKeepTheSlotOfABusyConsumerThatGoesHome(final SimulatedCluster given) {
+        start(given);
+        final SimulatedClient client = cluster.client(1, 2, 3).delay(Duration.ofMillis(200));
+        final WorkQueue<String> queue = client.totemic().queue("jobs", String.class);
+        final List<CompletionStage<Place>> puts = new ArrayList<>();
+        queue.consume(1, Redelivery.RENEWING, job -> puts.add(queue.put("next")));
+        await(queue.put("first"));
+        await(queue.put("second"));
+
+        for (int round = 0; round < 3; round++) {
+            cluster.leave(1).runFor(Duration.ofSeconds(3)).start();
+            cluster.runUntil(() -> client.node().equals(Optional.of(NodeId.of(1))), Duration.ofMinutes(5));
+            cluster.runFor(Duration.ofSeconds(2));
+
+            final int before = puts.size();
+            cluster.runUntil(() -> puts.size() > before, A_WHILE);
+        }
+    }
+
     @SimulatedTest(
             seeds = 4,
             totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
