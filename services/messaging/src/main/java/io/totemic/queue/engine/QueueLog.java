@@ -74,7 +74,7 @@ final class QueueLog {
             case UNDECLARED ->
                 QUEUE.warn(
                         "Queue {}: job {} ({}) is removed, because no running instance declares it. If only some"
-                                + " instances are to run it, declare it on all, and disable the consumers of the others",
+                                + " instances are to run it, declare it on all, and disable the other consumers",
                         queue,
                         job,
                         detail);
