@@ -88,6 +88,7 @@ final class ClientOverHttpsTest {
     }
 
     @Test
+    @Tag("slow")
     void shouldPassTheSuiteOfGuava() {
         final Map<String, String> map = open("guava", String.class, String.class);
         final TestResult result = new TestResult();

@@ -111,6 +111,7 @@ final class ApplicationHistoryTest {
 
     /** The topic that clients had created gave way in a small budget, because nobody had given it a size. */
     @Test
+    @Tag("slow")
     void shouldKeepAllEventsOfATopicToWhichAClientHasGivenASize() {
         assertHolds(4, 339073246653L);
     }
