@@ -63,8 +63,8 @@ import java.util.function.LongUnaryOperator;
  * a commit token is deferred until all its members have been heard.
  *
  * <p>With {@code totemic.silence}, a ring with a majority drops the JOIN of an outsider that excludes one of its
- * members. Nodes that the health check finds unfit count as quarantined, and are excluded at once if another node names
- * them as candidates.
+ * members, and the JOIN of a member that ends the ring also counts in GATHER. Nodes that the health check finds unfit
+ * count as quarantined, and are excluded at once if another node names them as candidates.
  *
  * <p>This class filters the inputs; the states and {@link RingFormation} act on them. Not thread-safe; called only by
  * the membership actor. Source: paper section 5.

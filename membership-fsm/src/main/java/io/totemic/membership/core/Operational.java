@@ -45,6 +45,10 @@ final class Operational extends MembershipState {
                 fsm.sets().coverThoseOf(join) ? GatherReason.JOIN_IN_OPERATIONAL : GatherReason.MERGE_DURING_JOIN;
         fsm.merge(join, nowNs);
         fsm.enterGather(reason, nowNs, out);
+        if (isMember && fsm.settlesAtOnce()) {
+            // A member may find a node silent before the representative does, which would then wait for its next JOIN.
+            fsm.onJoinAgain(join, nowNs, out);
+        }
     }
 
     @Override

@@ -107,6 +107,18 @@ class ConsensusPaperTest {
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
     }
 
+    /** With {@code totemic.silence}, so does the JOIN that ends the ring. */
+    @Test
+    void shouldCommitWithTheJoinOfAMemberThatHasFoundAnotherSilentFirst() {
+        final FsmDriver driver = new FsmDriver(1, Capabilities.OWN).inOperational(nodes(1, 2, 3));
+        driver.fsm.onSilenceInForce(true);
+
+        final List<MembershipEffect> effects = driver.join(3, nodes(1, 2, 3), nodes(2));
+
+        assertThat(sentJoin(effects).failedList()).isEqualTo(nodes(2));
+        assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
+    }
+
     /** A JOIN that adds a node but lacks another one is no agreement. */
     @Test
     void shouldNotCommitWithAJoinThatLacksSomething() {
