@@ -19,22 +19,39 @@ import java.util.TreeMap;
  * Finds out whether a node will count by its file, if all nodes of that file start with it. The nodes of the stored
  * roster are supposed to have stored the same as this one, the others nothing, and a device to cast its vote.
  *
- * <p>It plays the first ring with the vote count of a real node, so it cannot disagree with the rules.
+ * <p>It plays the first ring with the vote count of a real node, so it cannot disagree with the rules. The nodes may
+ * also meet one after another. A new node that joins a quorate ring takes over its roster, and so is not new any more
+ * when the last node comes. That order is played too.
  */
 public final class StartRehearsal {
     private final VoteQuorumSettings file;
     private final RosterRecord stored;
     private final boolean hasData;
     private final NodeSet members;
+    private final NodeSet informed;
     private final RingId ring;
     private final RingTally own;
     private final Effects<QuorumEffect> effects = new Effects<>();
 
-    private StartRehearsal(final VoteQuorumSettings file, final RosterRecord stored, final boolean hasData) {
+    /** What goes wrong if all nodes of the file start. */
+    enum Outcome {
+        NOT_IN_FORCE,
+        STATE_LEFT_BEHIND,
+        DEPENDS_ON_ORDER
+    }
+
+    /** A ring of these members, in which the informed ones have stored the roster of this node. */
+    private StartRehearsal(
+            final VoteQuorumSettings file,
+            final RosterRecord stored,
+            final boolean hasData,
+            final NodeSet members,
+            final NodeSet informed) {
         this.file = file;
         this.stored = stored;
         this.hasData = hasData;
-        members = file.roster().nodes();
+        this.members = members;
+        this.informed = informed;
         final long lastSeq = Math.max(
                 stored.identity().ringSeq(),
                 stored.pledge().map(RosterRecord.Pledge::ringSeq).orElse(0L));
@@ -55,12 +72,32 @@ public final class StartRehearsal {
         if (!file.hasProvider() || !file.votes().containsKey(file.self()) || stored.number() == 0 || isUnchanged) {
             return Optional.empty();
         }
-        return new StartRehearsal(file, stored, hasData).play();
+        final NodeSet all = file.roster().nodes();
+        final NodeSet old = stored.agreed().nodes().plus(file.self());
+        return new StartRehearsal(file, stored, hasData, all, old)
+                .play()
+                .or(() -> obstacleIfOneIsLate(file, stored, hasData, old));
+    }
+
+    private static Optional<String> obstacleIfOneIsLate(
+            final VoteQuorumSettings file, final RosterRecord stored, final boolean hasData, final NodeSet old) {
+        final NodeSet all = file.roster().nodes();
+        for (final NodeId late : all.minus(old)) {
+            final NodeSet early = all.minus(late);
+            final StartRehearsal first = new StartRehearsal(file, stored, hasData, early, old);
+            if (first.play().isPresent()
+                    && first.own.status().explanation().verdict().isQuorate()
+                    && new StartRehearsal(file, stored, hasData, all, early)
+                            .play()
+                            .isPresent()) {
+                return Optional.of(RosterNotices.beforeStart(file.roster(), stored.agreed(), Outcome.DEPENDS_ON_ORDER));
+            }
+        }
+        return Optional.empty();
     }
 
     private RingTally started(final NodeId node) {
-        final boolean isOld =
-                node.equals(file.self()) || stored.agreed().votes().containsKey(node);
+        final boolean isOld = informed.contains(node);
         return new RingTally(
                 file.seenFrom(node),
                 new NodeMemory(
@@ -90,7 +127,8 @@ public final class StartRehearsal {
         if (isFileInForce && !isDataLeftBehind) {
             return Optional.empty();
         }
-        return Optional.of(RosterNotices.beforeStart(file.roster(), stored.agreed(), isFileInForce));
+        return Optional.of(RosterNotices.beforeStart(
+                file.roster(), stored.agreed(), isFileInForce ? Outcome.STATE_LEFT_BEHIND : Outcome.NOT_IN_FORCE));
     }
 
     private void synchronise() {

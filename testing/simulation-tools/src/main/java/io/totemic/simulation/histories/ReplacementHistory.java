@@ -173,6 +173,7 @@ final class ReplacementHistory implements History {
         final Optional<String> obstacle = obstacleOn(plan.survivors().get(0));
         final boolean isHeeded = obstacle.isPresent()
                 && (obstacle.get().contains("without the replicated state")
+                        || obstacle.get().contains("depends on the order")
                         || cluster.random().nextBoolean());
         (isHeeded ? plan.survivors() : plan.after()).forEach(cluster::start);
         if (obstacle.isEmpty()) {

@@ -40,6 +40,7 @@ final class ReplacementTest {
             LMS,          2,   1,  3,  DEAD,             PCS,      true,  1
             LMS,          23,  1,  4,  CUT_OFF,          PCS,      false, 0
             LMS,          3,   12, 45, DEAD,             PVECM,    false, 1
+            LMS,          4,   12, 35, DEAD,             PLAYBOOK, false, 1
             LMS,          345, 12, 67, DEAD_WITH_DEVICE, PLAYBOOK, false, 0
             TWO_NODE,     2,   1,  3,  DEAD,             PLAYBOOK, false, 0
             TWO_NODE,     2,   1,  3,  CUT_OFF,          PLAYBOOK, false, 0
@@ -111,6 +112,16 @@ final class ReplacementTest {
     void shouldLetAMajorityOfNewNodesBeginAClusterIfTheOldOneHasNoData() {
         Histories.drawn(HistoryKind.REPLACEMENTS, OptionalInt.empty()).run(208309744996L, 1, outcome -> {
             assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
+    /** With the votes of the device, the survivor gave its roster to one new node before the other had come. */
+    @Test
+    void shouldForeseeThatNewNodesMayMeetTheSurvivorOneAfterAnother() {
+        Histories.drawn(HistoryKind.REPLACEMENTS, OptionalInt.empty()).run(349828467662L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            assertThat(outcome.counts()).containsEntry(ReplacementHistory.COMMANDS, 1L);
             return true;
         });
     }
