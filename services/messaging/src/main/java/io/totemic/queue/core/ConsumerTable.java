@@ -49,6 +49,11 @@ public record ConsumerTable(
                 bytes - consumer.bytes());
     }
 
+    /** Whether a consumer takes jobs, now or when one of its handlers has ended. */
+    public boolean isAnyWorking() {
+        return sound > 0 || failing.stream().anyMatch(id -> byId.get(id).isWorking());
+    }
+
     /** Whether a rest ends only after this tick. */
     boolean isAnyRestingAt(final long tick) {
         return !failing.isEmpty()

@@ -93,9 +93,9 @@ record Surveys(QueueState state, long nowMs) {
                 .orElse(0);
     }
 
-    /** The jobs that are ready while the queue has no consumer. */
+    /** The jobs that are ready while the queue has no consumer, or only such as offer no slot. */
     int unattended() {
-        return state.consumers().byId().isEmpty() ? counts().ready() : 0;
+        return state.consumers().isAnyWorking() ? 0 : counts().ready();
     }
 
     /** Empty if this node cannot follow the schedule. */

@@ -426,4 +426,19 @@ final class RealHandlersTest {
         shop.run(SECOND);
         assertThat(NodeServices.of(cluster.totemic(2)).resources().warnings()).isEmpty();
     }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldCountAConsumerWhoseHandlersAllHangAsNone(final SimulatedCluster cluster) {
+        open(cluster);
+        shop.on(1).consumeAsync(1, Redelivery.DEFAULT.withAckWait(MINUTE), job -> shop.work(MINUTE.multipliedBy(3)));
+        shop.on(1).put("hangs", "");
+        shop.on(1).put("waits", "");
+        shop.run(Duration.ofSeconds(50));
+        assertThat(NodeServices.of(cluster.totemic(2)).resources().warnings()).isEmpty();
+
+        shop.run(Duration.ofSeconds(50));
+        assertThat(NodeServices.of(cluster.totemic(2)).resources().warnings())
+                .map(StateType.Warning::sentence)
+                .anyMatch(sentence -> sentence.matches("queue jobs has \\d ready jobs? and no consumer"));
+    }
 }
