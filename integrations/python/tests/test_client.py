@@ -19,6 +19,7 @@ import urllib.parse
 import uuid
 from collections.abc import Callable
 from decimal import Decimal
+from typing import Any
 
 import totemic
 
@@ -210,6 +211,33 @@ class ClientTest(unittest.TestCase):
         with jobs.consume(handle):
             self.until(lambda: ("flaky", 2) in attempts)
         self.assertEqual(attempts, [("bad", 1), ("flaky", 1), ("flaky", 2)])
+
+    def test_a_move_while_a_job_ends_costs_no_slot(self) -> None:
+        jobs = self.client.queue(self.name)
+        attachment = jobs._attachment
+        ask = attachment.ask
+        epochs: list[int] = []
+
+        def move_after_first_end(call: str, *rest: Any) -> Any:
+            answer = ask(call, *rest)
+            if call == "end-job":
+                session, place = rest[-1], attachment.place
+                epochs.append(session.epoch)
+                if len(epochs) == 1:
+                    self.relay.loses_once = b'"status"'
+                    self.relay.leaving_connections = 1
+                    self.until(lambda: session.epoch > epochs[0] and attachment.place not in (None, place))
+            return answer
+
+        done: queue.Queue[object] = queue.Queue()
+        patch = unittest.mock.patch.object(attachment, "ask", move_after_first_end)
+        with patch, jobs.consume(lambda job: done.put(job.value), slots=1):
+            jobs.put("first")
+            self.assertEqual(done.get(timeout=30), "first")
+            self.until(lambda: len(epochs) == 2)
+            self.assertGreater(epochs[1], epochs[0])
+            jobs.put("second")
+            self.assertEqual(done.get(timeout=30), "second")
 
     def test_no_exception_of_a_handler_stops_the_queue(self) -> None:
         class UnprintableError(Exception):

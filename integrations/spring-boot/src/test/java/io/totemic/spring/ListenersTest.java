@@ -180,13 +180,8 @@ final class ListenersTest {
     @Test
     @Tag("full")
     void shouldDrainAClientAndRemoveTheScheduleWithTheLastAnnotation() throws IOException {
-        final int port;
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
-        final Path tokens = Files.writeString(Files.createTempFile(directory, "tokens", ""), TOKEN);
-        try (ConfigurableApplicationContext server =
-                start("alone=true http.address=127.0.0.1:" + port + " http.client-token-file=" + tokens)) {
+        final int port = freePort();
+        try (ConfigurableApplicationContext server = startServer(port)) {
             final Coordinator node = server.getBean(Coordinator.class);
             final WorkQueue<Mail> mails = node.queue("mails", Mail.class);
             final WorkQueue<String> repeated = node.queue("shop-repeated-jobs", String.class);
@@ -203,6 +198,49 @@ final class ListenersTest {
             awaitUntil(() -> await(repeated.schedules()).isEmpty());
             next.close();
         }
+    }
+
+    static class Closing {
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
+        private final ConfigurableApplicationContext context;
+
+        Closing(final ConfigurableApplicationContext context) {
+            this.context = context;
+        }
+
+        @JobListener("mails")
+        void send(final Mail mail) {
+            context.close();
+            closed.complete(null);
+        }
+    }
+
+    /** Otherwise the handler would wait for itself, and its job would then close one instance after another. */
+    @Test
+    @Tag("full")
+    void shouldCountTheAttemptOfAHandlerThatClosesItsContext() throws Exception {
+        final int port = freePort();
+        try (ConfigurableApplicationContext server = startServer(port)) {
+            final WorkQueue<Mail> mails = server.getBean(Coordinator.class).queue("mails", Mail.class);
+            final String client = "servers=http://127.0.0.1:" + port + " token=" + TOKEN + " jobs.max-attempts=1";
+            final Closing handler = start(client, Closing.class).getBean(Closing.class);
+
+            await(mails.put(new Mail("anna")));
+
+            handler.closed.get(15, TimeUnit.SECONDS);
+            awaitUntil(() -> await(mails.counts()).dead() == 1);
+        }
+    }
+
+    private static int freePort() throws IOException {
+        try (ServerSocket free = new ServerSocket(0)) {
+            return free.getLocalPort();
+        }
+    }
+
+    private ConfigurableApplicationContext startServer(final int port) throws IOException {
+        final Path tokens = Files.writeString(Files.createTempFile(directory, "tokens", ""), TOKEN);
+        return start("alone=true http.address=127.0.0.1:" + port + " http.client-token-file=" + tokens);
     }
 
     static class Traced {
