@@ -64,6 +64,8 @@ public final class MembershipTransitions implements Checker {
 
         gather(cells, StateName.OPERATIONAL, MembershipInput.JOIN, GatherReason.MERGE_DURING_JOIN);
         gather(cells, StateName.OPERATIONAL, MembershipInput.JOIN, GatherReason.JOIN_IN_OPERATIONAL);
+        // With silence, the only other candidate agrees by the JOIN with which it ends the ring.
+        other(cells, StateName.OPERATIONAL, MembershipInput.JOIN, COMMIT);
         gather(cells, StateName.OPERATIONAL, MembershipInput.LEAVE, GatherReason.MERGE_DURING_JOIN);
         gather(
                 cells,
