@@ -90,12 +90,19 @@ public final class Libraries {
         final Map<String, String> versions = new TreeMap<>();
         CLASSES.forEach(
                 (artifact, name) -> versionOf(artifact, name).ifPresent(found -> versions.put(artifact, found)));
-        return new Libraries(versions, Libraries::isOnClassPath);
+        return new Libraries(versions, name -> isOnClassPath(name, Libraries.class.getClassLoader()));
     }
 
-    private static boolean isOnClassPath(final String className) {
+    /**
+     * Looks for the file first. Loading a class of a signed jar, such as that of Bouncy Castle, has the JVM verify the
+     * signature, which would be a large part of the start of a node. Not every loader shows its files, though.
+     */
+    static boolean isOnClassPath(final String className, final ClassLoader loader) {
+        if (loader != null && loader.getResource(className.replace('.', '/') + ".class") != null) {
+            return true;
+        }
         try {
-            Class.forName(className, false, Libraries.class.getClassLoader());
+            Class.forName(className, false, loader);
             return true;
         } catch (final ClassNotFoundException absent) {
             return false;

@@ -7,7 +7,10 @@ package io.totemic.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.URL;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,33 @@ final class LibrariesTest {
                 .containsEntry("aeron-driver", Libraries.AERON)
                 .containsEntry("pekko-actor", Libraries.PEKKO);
         Libraries.present().check();
+    }
+
+    @Test
+    void shouldFindASignedLibraryWithoutLoadingIt() {
+        final List<String> loaded = new ArrayList<>();
+        final ClassLoader recording = new ClassLoader(LibrariesTest.class.getClassLoader()) {
+            @Override
+            public Class<?> loadClass(final String name) throws ClassNotFoundException {
+                loaded.add(name);
+                return super.loadClass(name);
+            }
+        };
+        assertThat(Libraries.isOnClassPath("org.bouncycastle.crypto.Digest", recording))
+                .isTrue();
+        assertThat(Libraries.isOnClassPath("org.example.Absent", recording)).isFalse();
+        assertThat(loaded).containsExactly("org.example.Absent");
+    }
+
+    @Test
+    void shouldFindALibraryThroughALoaderThatShowsNoFiles() {
+        final ClassLoader secretive = new ClassLoader(LibrariesTest.class.getClassLoader()) {
+            @Override
+            public URL getResource(final String name) {
+                return null;
+            }
+        };
+        assertThat(Libraries.isOnClassPath("org.pcollections.PMap", secretive)).isTrue();
     }
 
     @ParameterizedTest
