@@ -9,22 +9,20 @@ import io.totemic.client.wire.Pem;
 import io.totemic.client.wire.SavedText;
 import io.totemic.client.wire.TrustedFile;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
 import javax.net.ssl.X509TrustManager;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.jcajce.JcaPEMKeyConverter;
 
 /** Reads certificates and keys with {@link Pem}. All methods throw {@link UnusableFileException}. */
 @InternalApi
 public final class PemFiles {
+
+    private static final List<String> USUAL_ALGORITHMS = List.of("EC", "RSA");
 
     private PemFiles() {}
 
@@ -46,19 +44,17 @@ public final class PemFiles {
         }
     }
 
-    /** BouncyCastle knows the older formats of keys, which the JDK does not. */
-    static PrivateKey keyOf(final Pem.Block block) {
-        final String plain = "-----BEGIN " + block.label() + "-----\n"
-                + Base64.getEncoder().encodeToString(block.content()) + "\n-----END " + block.label() + "-----\n";
-        try (PEMParser parser = new PEMParser(new StringReader(plain))) {
-            final Object read = parser.readObject();
-            return new JcaPEMKeyConverter()
-                    .getPrivateKey(read instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) read);
-        } catch (final IOException | RuntimeException damaged) {
-            // The parser reports some damage with unchecked exceptions.
-            throw new IllegalArgumentException(
-                    "the " + block + " is damaged, or is no key for RSA, EC or EdDSA as openssl writes it", damaged);
+    private static PrivateKey keyOf(final Pem.Block block) {
+        if (block.label().equals("PRIVATE KEY")) {
+            for (final String algorithm : USUAL_ALGORITHMS) {
+                try {
+                    return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(block.content()));
+                } catch (final GeneralSecurityException otherKind) {
+                    // The next algorithm may fit. Damage is reported below.
+                }
+            }
         }
+        return UnusualKeys.keyOf(block);
     }
 
     /** Trusts the certificates in the file, and no others. */

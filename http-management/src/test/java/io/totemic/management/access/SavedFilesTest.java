@@ -11,8 +11,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.Pem;
 import io.totemic.journal.ServedCertificate;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Certificates and keys from openssl, as editors save them and as people join them. */
 @Tag("full")
@@ -190,5 +194,20 @@ final class SavedFilesTest {
         assertThat(engines.look(early).warnings()).singleElement().asString().contains("would not start again");
         Files.writeString(certificate, leaf);
         assertThat(engines.look(early).warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC -pkeyopt ec_paramgen_curve:P-256"})
+    void shouldReadAUsualKeyWithoutLoadingBouncyCastle(final String algorithm) throws Exception {
+        final Path saved = file(openssl("genpkey -algorithm " + algorithm));
+        final URL[] ours = Stream.of(PemFiles.class, Pem.class)
+                .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
+                .toArray(URL[]::new);
+        try (URLClassLoader without = new URLClassLoader(ours, ClassLoader.getPlatformClassLoader())) {
+            final Object read = without.loadClass(PemFiles.class.getName())
+                    .getMethod("key", Path.class)
+                    .invoke(null, saved);
+            assertThat(read).isEqualTo(UnusualKeys.keyOf(Pem.key(Files.readAllBytes(saved))));
+        }
     }
 }
