@@ -48,6 +48,7 @@ final class QueueHistory implements History {
 
     private static final String NAME = "jobs";
     private static final String SYNC = "sync";
+    private static final String ENDLESS = "endless";
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration STEP = Duration.ofMillis(80);
@@ -76,6 +77,7 @@ final class QueueHistory implements History {
         private final BooleanSupplier isRunning;
         private final Map<CompletableFuture<Void>, Duration> handlerEnds = new LinkedHashMap<>();
         private Subscription consumer;
+        private int endlessJobs;
 
         User(final WorkQueue<String> queue, final BooleanSupplier isRunning) {
             this.queue = queue;
@@ -158,6 +160,7 @@ final class QueueHistory implements History {
         jobs.checkCalm(clocks.now(), SECOND);
         injectFaults();
         checkEnd(began);
+        checkSlots();
         return List.copyOf(mistakes);
     }
 
@@ -288,6 +291,11 @@ final class QueueHistory implements History {
     }
 
     private CompletionStage<?> handle(final User user, final Job<String> job) {
+        if (job.value().equals(ENDLESS)) {
+            job.extend(DAY);
+            user.endlessJobs++;
+            return new CompletableFuture<Void>();
+        }
         count("deliveries");
         // The late success of a handler that has not asked for its loss counts.
         final boolean asksForLoss = random.nextBoolean();
@@ -368,6 +376,22 @@ final class QueueHistory implements History {
                 return;
             }
         }
+    }
+
+    /** The queue is drained even if a consumer has lost its slots, because the other consumers then do its work. */
+    private void checkSlots() {
+        users.values().removeIf(user -> !user.isRunning.getAsBoolean() || user.queue.isClosed());
+        IntStream.range(0, users.size() * SLOTS).forEach(any -> cluster.await(first().put(ENDLESS), LAST));
+        final Duration end = cluster.now().plus(LAST);
+        while (users.values().stream().anyMatch(user -> user.endlessJobs < SLOTS)
+                && cluster.now().compareTo(end) < 0) {
+            cluster.runFor(SECOND);
+        }
+        users.forEach((name, user) -> {
+            if (user.endlessJobs != SLOTS) {
+                mistakes.add("Q9 AllSlots: %s runs %d jobs, but has %d slots".formatted(name, user.endlessJobs, SLOTS));
+            }
+        });
     }
 
     private void count(final String what) {
