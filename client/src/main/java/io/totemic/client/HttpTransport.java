@@ -52,7 +52,8 @@ final class HttpTransport extends RealTimeTransport {
     private static final Duration KEPT_OPEN_EVERY = Duration.ofSeconds(20);
     private static final long HANDSHAKE_MAX_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private static final long LOOKS_APART_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long LOOKS_APART_MIN_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long LOOKS_APART_MAX_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** As long as any attempt to open a session may take. */
     private static final Duration RESOLVED_WITHIN = Duration.ofSeconds(10);
@@ -62,18 +63,23 @@ final class HttpTransport extends RealTimeTransport {
         /** Whether a lease may depend on it. */
         private final boolean isUrgent;
 
-        private final boolean isOpening;
+        /** Whether it asks a node to take a session. */
+        private final boolean seeksNode;
 
+        private long looksApartNs = LOOKS_APART_MIN_NS;
         private HttpConnection connection;
         private boolean isAborted;
 
         private Sending(final List<Call> calls, final boolean isPinned) {
             final Call first = calls.get(0);
-            isOpening = first instanceof Call.OpenSession;
-            isUrgent = first instanceof Call.Heartbeat
-                    || (first instanceof Call.CheckStates && !isPinned)
-                    || first instanceof Call.ResumeSession
-                    || isOpening;
+            seeksNode = first instanceof Call.OpenSession || (first instanceof Call.CheckStates && !isPinned);
+            isUrgent = seeksNode || first instanceof Call.Heartbeat || first instanceof Call.ResumeSession;
+        }
+
+        /** Waits a little longer each time, so that batches without a connection do not keep the processors busy. */
+        void pause() {
+            LockSupport.parkNanos(looksApartNs);
+            looksApartNs = Math.min(LOOKS_APART_MAX_NS, looksApartNs + looksApartNs / 4);
         }
 
         synchronized HttpConnection use(final HttpConnection next) {
@@ -238,8 +244,11 @@ final class HttpTransport extends RealTimeTransport {
 
         private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
             // A node that is slow with the handshake of an earlier attempt would be slower still with two.
-            while (sending.isOpening && !server.mayBeBalanced && server.shaking.contains(to) && !sending.isAborted()) {
-                LockSupport.parkNanos(LOOKS_APART_NS);
+            while (sending.seeksNode && !server.mayBeBalanced && server.shaking.contains(to) && !sending.isAborted()) {
+                sending.pause();
+            }
+            if (sending.isAborted()) {
+                throw new SocketException("the batch was given up");
             }
             final HttpConnection spare = server.spare.get(to);
             if (spare != null && !spare.misses(node) && server.spare.remove(to, spare)) {
@@ -294,7 +303,7 @@ final class HttpTransport extends RealTimeTransport {
             if (sending.isUrgent || sending.isAborted() || openings.tryToBegin(System.nanoTime())) {
                 return false;
             }
-            LockSupport.parkNanos(LOOKS_APART_NS);
+            sending.pause();
             return true;
         }
 

@@ -18,7 +18,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +45,7 @@ final class SlowHandshakeTest {
     private final AtomicInteger handshakes = new AtomicInteger();
     private final CompletableFuture<Void> hasBegun = new CompletableFuture<>();
     private final CompletableFuture<Void> mayEnd = new CompletableFuture<>();
+    private SSLContext tls;
     private HttpsServer server;
     private HttpTransport transport;
 
@@ -63,7 +67,7 @@ final class SlowHandshakeTest {
 
     @BeforeEach
     void start(@TempDir final Path directory) throws Exception {
-        final SSLContext tls = selfSigned(directory.resolve("keys"));
+        tls = selfSigned(directory.resolve("keys"));
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override
@@ -82,8 +86,15 @@ final class SlowHandshakeTest {
             exchange.close();
         });
         server.start();
-        transport = new HttpTransport(
-                List.of(ServerUrl.of("https://127.0.0.1:" + server.getAddress().getPort())),
+        transport = transportWith(1);
+    }
+
+    /** A client with several servers does not suspect a load balancer behind them. */
+    private HttpTransport transportWith(final int servers) {
+        return new HttpTransport(
+                Collections.nCopies(
+                        servers,
+                        ServerUrl.of("https://127.0.0.1:" + server.getAddress().getPort())),
                 () -> "token",
                 Optional.of(tls),
                 InetAddress::getAllByName);
@@ -112,6 +123,25 @@ final class SlowHandshakeTest {
 
         final CompletableFuture<Transport.Response> second = new CompletableFuture<>();
         (isLineAbandoned ? transport.lineTo(0) : line).send(CALLS, second::complete);
+
+        assertThat(second.join()).isEqualTo(new Transport.Answered(List.of(new Answer.Done())));
+        assertThat(handshakes).hasValue(1);
+    }
+
+    @Test
+    void shouldLetASearchWaitForTheHandshakeOfItsEarlierQuestion() {
+        transport.close();
+        transport = transportWith(2);
+        final Transport.Line line = transport.lineTo(0);
+        final Runnable giveUp = line.send(CALLS, response -> {});
+        hasBegun.join();
+        giveUp.run();
+        line.abandon();
+
+        final CompletableFuture<Transport.Response> second = new CompletableFuture<>();
+        transport.lineTo(0).send(CALLS, second::complete);
+        assertThat(second).failsWithin(Duration.ofMillis(300));
+        mayEnd.complete(null);
 
         assertThat(second.join()).isEqualTo(new Transport.Answered(List.of(new Answer.Done())));
         assertThat(handshakes).hasValue(1);
