@@ -27,7 +27,9 @@ import java.util.function.ObjLongConsumer;
  * placed     node not serving for longer than a new ring    searching   ask the other nodes
  * placed     a state has lost the session                   resuming    resume on the same node
  * placed     the scout has found a better node              resuming    resume there
- * searching  heartbeat answered                             placed
+ * placed     node leaving                                   searching   ask the other nodes
+ * searching  heartbeat answered by a node that drains       searching   send the next heartbeat
+ * searching  heartbeat answered by a node that stays        placed
  * searching  a node would take the session                  resuming    resume there
  * resuming   resumed                                        placed
  * resuming   failed or overdue                              searching
@@ -196,18 +198,24 @@ final class LastingHeartbeats implements Heartbeats {
         attachment.onQuiet(status);
         if (status.leaving()) {
             attachment.onClusterFault();
-            attachment.setServing(false);
             search("the node is leaving", false);
-            return;
+            if (!Boolean.TRUE.equals(status.draining())) {
+                attachment.setServing(false);
+                return;
+            }
         }
         if (status.serving()) {
             // The answer may have waited for the end of a pause.
             contactNs = sentNs + Math.min(loop.nowNs() - sentNs, wait.toNanos());
-            endSearch();
+            if (!status.leaving()) {
+                endSearch();
+            }
             searchDueNs = OptionalLong.empty();
             attachment.setServing(true);
             beat(usualWait());
-            scout.onHindered(Objects.requireNonNullElse(status.unserved(), List.of()));
+            if (search == null) {
+                scout.onHindered(Objects.requireNonNullElse(status.unserved(), List.of()));
+            }
         } else {
             attachment.onClusterFault();
             onNotServing(sentNs);

@@ -124,7 +124,7 @@ final class PlayedNode implements Transport {
         if (call instanceof Call.Heartbeat beat) {
             heartbeat = beat;
             return new Answer.Status(
-                    ++lastStatus, isServing, false, leases, List.of(), List.of(), null, null, due, overloaded);
+                    ++lastStatus, isServing, false, leases, List.of(), List.of(), null, null, due, overloaded, null);
         }
         received.add(call);
         return call instanceof Call.OpenSession && !isFull

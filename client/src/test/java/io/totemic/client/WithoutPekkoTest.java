@@ -73,7 +73,7 @@ final class WithoutPekkoTest {
                 return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null);
             }
             if (call instanceof Call.Heartbeat) {
-                return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null);
+                return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null, null);
             }
             if (call instanceof Call.Acquire acquire) {
                 return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, PLACE, 60_000, null);

@@ -119,6 +119,7 @@ public interface Answer {
      * @param lost the states that no longer have anything of that session; null for none
      * @param consumers those that should ask for their news; null for none
      * @param overloaded true if the node itself has lately been slow enough to delay leases; otherwise null
+     * @param draining true if the node is leaving, but serves the session until it has moved; otherwise null
      */
     record Status(
             long number,
@@ -130,7 +131,8 @@ public interface Answer {
             List<StateName> unserved,
             List<StateName> lost,
             List<Long> consumers,
-            Boolean overloaded)
+            Boolean overloaded,
+            Boolean draining)
             implements Answer {
 
         public Status {

@@ -82,6 +82,7 @@ final class ClientSession {
     private final long openedAtNs;
     private String address = "";
     private boolean isRevoked;
+    private boolean isToldToMove;
 
     ClientSession(
             final String id,
@@ -237,6 +238,16 @@ final class ClientSession {
         return !changes.isEmpty();
     }
 
+    /** Whether the client is looking for its next node. A dead client must not hold up the others. */
+    boolean isMoving(final long nowNs) {
+        return isDismissed && nowNs - activeAtNs < Limits.WAIT_MAX.toNanos();
+    }
+
+    /** Whether the node serves this dismissed session until it has moved. Only its states can tell when it has. */
+    boolean isDraining() {
+        return isDismissed && visits.filter(all -> !all.states().isEmpty()).isPresent();
+    }
+
     /** Answers the calls that need not wait any longer. Each answer that may carry a lease prolongs the session. */
     void review(final NodeCondition node, final long nowNs) {
         final Optional<String> end = endedBecause();
@@ -254,6 +265,7 @@ final class ClientSession {
         if (heartbeat != null
                 && (inboxes.takeAlarms()
                         || node.isLeaving
+                        || isDismissed != isToldToMove
                         || nowNs - heartbeat.untilNs >= 0
                         || hasLostState
                         || (visits.isPresent() && node.isServing != isToldServing)
@@ -262,12 +274,12 @@ final class ClientSession {
             heartbeat.question.answer(new Answer.Status(
                     ++lastStatus,
                     node.isServing,
-                    node.isLeaving,
+                    node.isLeaving || isDismissed,
                     locks.values().stream()
                             .map(lock -> lock.report(heartbeat.arrivedNs, nowNs))
                             .toList(),
                     takeChanges(),
-                    quietTimes.take(node.isLeaving, nowNs),
+                    quietTimes.take(node.isLeaving || isDismissed, nowNs),
                     visits.map(all -> statesIn(node.unserved, all))
                             .filter(all -> !all.isEmpty())
                             .orElse(null),
@@ -275,9 +287,11 @@ final class ClientSession {
                             .filter(all -> !all.isEmpty())
                             .orElse(null),
                     inboxes.due(),
-                    node.isOverloaded ? Boolean.TRUE : null));
+                    node.isOverloaded ? Boolean.TRUE : null,
+                    isDraining() && !node.isLeaving ? Boolean.TRUE : null));
             heartbeat = null;
             isToldServing = node.isServing;
+            isToldToMove = isDismissed;
             hasLostState = false;
             activeAtNs = nowNs;
         }

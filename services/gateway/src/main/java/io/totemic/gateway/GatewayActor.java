@@ -228,13 +228,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             dismissal.over.complete(null);
             return;
         }
-        final List<ClientSession> remaining = !isServing()
-                ? List.of()
-                : sessions.all().stream()
-                        .filter(session -> !session.isDismissed)
-                        .toList();
+        final long nowNs = clock.nowNs();
+        final List<ClientSession> served = isServing() ? sessions.all() : List.of();
+        final List<ClientSession> remaining =
+                served.stream().filter(session -> !session.isDismissed).toList();
+        final long moving =
+                served.stream().filter(session -> session.isMoving(nowNs)).count();
         remaining.stream()
-                .limit(dismissal.take(remaining.size(), clock.nowNs()))
+                .limit(dismissal.take(remaining.size(), moving, nowNs))
                 .forEach(session -> session.isDismissed = true);
     }
 
@@ -251,7 +252,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private void review(final ClientSession session) {
-        final boolean mustMove = session.reviewVisits() || isLeaving || session.isDismissed;
+        final boolean mustMove = session.reviewVisits() || isLeaving || (session.isDismissed && !session.isDraining());
         // A client whose replica is blocked here would wait for ever. That of a lasting session finds a better node
         // itself.
         final boolean isBlocked = session.visits.isEmpty()

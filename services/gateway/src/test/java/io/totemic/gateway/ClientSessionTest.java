@@ -62,8 +62,8 @@ final class ClientSessionTest {
 
         session.review(HEALTHY, 5 * SECOND_NS);
         assertThat(answer)
-                .isCompletedWithValue(
-                        new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null));
+                .isCompletedWithValue(new Answer.Status(
+                        1, true, false, List.of(), List.of(), List.of(), null, null, null, null, null));
     }
 
     @Test

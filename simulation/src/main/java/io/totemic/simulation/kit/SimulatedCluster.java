@@ -157,6 +157,12 @@ public final class SimulatedCluster {
         return this;
     }
 
+    /** Sends the clients of a running node away, as a daemon does before it leaves. Completes when it may leave. */
+    @InternalApi
+    public CompletionStage<Void> dismissClients(final int node) {
+        return clients.gatewayOf(NodeId.of(node)).orElseThrow().dismissClients();
+    }
+
     /** Deletes what the node has stored on disk. The node notices this at its next start. */
     public SimulatedCluster loseDisk(final int node) {
         return act(new Action.LoseDisk(NodeId.of(node)));

@@ -6,16 +6,24 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.client.HeldLock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.gateway.Gateway;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 /** A keeper that stops sends its clients away first. */
@@ -39,5 +47,68 @@ final class DismissedClientsTest {
         assertThat(over).isNotDone();
         cluster.runFor(Duration.ofSeconds(2));
         assertThat(over).isCompleted();
+    }
+
+    private static List<SimulatedClient> crowdOf(final SimulatedCluster cluster, final int size, final int... nodes) {
+        return Stream.generate(() -> cluster.client(nodes)).limit(size).toList();
+    }
+
+    private static List<HeldLock> locksOf(final SimulatedCluster cluster, final List<SimulatedClient> crowd) {
+        return IntStream.range(0, crowd.size())
+                .mapToObj(number -> crowd.get(number).totemic().acquire("lock " + number, Mode.EXCLUSIVE, null))
+                .map(request -> cluster.await(request, A_WHILE).orElseThrow())
+                .toList();
+    }
+
+    private static void start(final SimulatedCluster cluster) {
+        cluster.keepOn(1, 2, 3).start().awaitOneRing().runFor(Duration.ofSeconds(1));
+    }
+
+    /** The clients know only two keepers, and the second is away for longer than their leases last. */
+    @SimulatedTest(
+            seeds = 1,
+            totem = {"token: 3000", "totemic.silence: 900"})
+    void shouldServeACrowdUntilAnotherNodeTakesIt(final SimulatedCluster cluster) {
+        start(cluster);
+        final List<SimulatedClient> crowd = crowdOf(cluster, 70, 1, 2);
+        final List<HeldLock> locks = locksOf(cluster, crowd);
+        final var map = crowd.get(0).totemic().map("it", String.class, String.class);
+        cluster.await(map.put("a", "before"), A_WHILE);
+        cluster.kill(2).runFor(Duration.ofSeconds(3));
+
+        final CompletionStage<Void> over = cluster.dismissClients(1);
+        cluster.runFor(Duration.ofSeconds(12));
+
+        assertThat(locks)
+                .noneMatch(lock -> lock.whenSuspended().toCompletableFuture().isDone());
+        cluster.await(map.put("a", "meanwhile"), Duration.ofSeconds(1));
+
+        cluster.start(2).await(over, A_WHILE);
+        assertThat(crowd).allMatch(client -> client.node().equals(Optional.of(NodeId.of(2))));
+        cluster.leave(1).runFor(Duration.ofSeconds(6));
+        assertThat(locks)
+                .noneMatch(lock -> lock.whenSuspended().toCompletableFuture().isDone());
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldMakeEachWriteOnceWhileItsClientIsSentAway(final SimulatedCluster cluster) {
+        start(cluster);
+        final List<SimulatedClient> crowd = crowdOf(cluster, 34, 1, 2, 3);
+        final List<HeldLock> locks = locksOf(cluster, crowd);
+        final var queue = crowd.get(5).delay(Duration.ofMillis(100)).totemic().queue("jobs", Integer.class);
+        final List<Integer> handled = new ArrayList<>();
+        queue.consume(4, job -> handled.add(job.value()));
+        cluster.await(queue.put(0), A_WHILE);
+
+        final CompletionStage<Void> over = cluster.dismissClients(1);
+        for (int job = 1; job < 40; job++) {
+            final var unused = queue.put(job);
+            cluster.runFor(Duration.ofMillis(50));
+        }
+        cluster.await(over, Duration.ofSeconds(3));
+        cluster.leave(1).runFor(Duration.ofSeconds(6));
+
+        assertThat(handled).hasSize(40).doesNotHaveDuplicates();
+        assertThat(locks).allMatch(HeldLock::isHeld);
     }
 }
