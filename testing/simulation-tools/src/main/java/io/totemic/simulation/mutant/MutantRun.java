@@ -20,7 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
 /**
@@ -41,8 +41,6 @@ final class MutantRun {
     /** No seed takes this long, except in an endless loop. */
     private static final long SEED_LIMIT_NS = 120_000_000_000L;
 
-    private static final long WATCH_INTERVAL_MS = 1_000L;
-
     /** The violations of the last of so many seeds. */
     record Result(long seeds, List<String> violations) {
         String line() {
@@ -56,7 +54,8 @@ final class MutantRun {
 
     private final LongFunction<Scenario> scenarioOf;
     private final boolean hasCheckers;
-    private final AtomicLong seedBeganNs = new AtomicLong();
+    private final SeedClock clock = new SeedClock();
+    private final Thread runner = Thread.currentThread();
     private long seedsRun;
 
     private MutantRun(final LongFunction<Scenario> scenarioOf, final String[] arguments) {
@@ -103,7 +102,7 @@ final class MutantRun {
         final List<String> violations = new ArrayList<>();
         try {
             histories.run(from, seeds, outcome -> {
-                seedBeganNs.set(System.nanoTime());
+                clock.reset(processorNs());
                 seedsRun++;
                 violations.addAll(counted(outcome.violations()));
                 return violations.isEmpty();
@@ -122,7 +121,7 @@ final class MutantRun {
         List<String> violations = List.of();
         try (Simulation simulation = new Simulation()) {
             for (long seed = from; seed < from + seeds && violations.isEmpty(); seed++) {
-                seedBeganNs.set(System.nanoTime());
+                clock.reset(processorNs());
                 seedsRun++;
                 final SimulationResult result = simulation.run(scenarioOf.apply(seed));
                 violations = counted(result.violations());
@@ -147,10 +146,15 @@ final class MutantRun {
                         .toList();
     }
 
+    /** Of the whole JVM, because a mutant may also keep the garbage collector busy. */
+    private static long processorNs() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+
     private void watch() {
         try {
-            while (System.nanoTime() - seedBeganNs.get() < SEED_LIMIT_NS) {
-                Thread.sleep(WATCH_INTERVAL_MS);
+            while (clock.look(runner.getState(), processorNs()) < SEED_LIMIT_NS) {
+                TimeUnit.NANOSECONDS.sleep(SeedClock.LOOKS_APART_NS);
             }
             System.out.println(new Result(
                             seedsRun, List.of("Hang: a seed did not end in " + SEED_LIMIT_NS / 1_000_000_000L + " s"))
@@ -171,7 +175,7 @@ final class MutantRun {
     private Thread startWatch() {
         final Thread watch = new Thread(this::watch, "watch");
         watch.setDaemon(true);
-        seedBeganNs.set(System.nanoTime());
+        clock.reset(processorNs());
         watch.start();
         return watch;
     }
