@@ -288,7 +288,7 @@ final class ClientSession {
                             .orElse(null),
                     inboxes.due(),
                     node.isOverloaded ? Boolean.TRUE : null,
-                    isDraining() && !node.isLeaving ? Boolean.TRUE : null));
+                    (isDraining() && !node.isLeaving) ? Boolean.TRUE : null));
             heartbeat = null;
             isToldServing = node.isServing;
             isToldToMove = isDismissed;
