@@ -103,6 +103,7 @@ final class PrimaryHistory {
             }
         }
         trace.quorum().ringsOfUnlistedNodes().forEach(ringId -> quorate.remove(rings.get(ringId)));
+        trace.quorum().ringsOfReusedHosts().forEach(ringId -> quorate.remove(rings.get(ringId)));
         trace.quorum().ringsOfNodesGivenUp().forEach(ringId -> quorate.remove(rings.get(ringId)));
         return quorate;
     }

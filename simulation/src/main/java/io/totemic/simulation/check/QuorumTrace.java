@@ -14,6 +14,7 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -252,10 +253,7 @@ public final class QuorumTrace {
         if (!hasChangingRosters) {
             return Set.of();
         }
-        final List<Reported> quorate = received.values().stream()
-                .flatMap(List::stream)
-                .filter(Reported::isQuorate)
-                .toList();
+        final List<Reported> quorate = quorateReports();
         return quorate.stream()
                 .filter(each -> isOfUnlistedNodes(each, quorate))
                 .map(Reported::ringId)
@@ -263,14 +261,51 @@ public final class QuorumTrace {
     }
 
     /**
+     * The rings on which only added nodes continue a cluster that their hosts have run before. If these nodes have most
+     * of the votes, they cannot tell that from the growth of their own cluster. Only the operator, who starts them
+     * after the reload, puts their rings in an order with the earlier ones. Their leases must still not overlap.
+     */
+    Set<RingId> ringsOfReusedHosts() {
+        if (!hasChangingRosters) {
+            return Set.of();
+        }
+        final List<Reported> quorate = new ArrayList<>(quorateReports());
+        quorate.sort(Comparator.comparingLong(Reported::atNs));
+        final Set<RingId> rings = new HashSet<>();
+        final Set<ClusterId> seen = new HashSet<>();
+        AgreedRoster last = null;
+        // Empty unless the present identity has followed another one, and has had quorum alone ever since.
+        NodeSet oldNodes = NodeSet.EMPTY;
+        for (final Reported report : quorate) {
+            final AgreedRoster roster = report.status().roster();
+            final boolean isNew = seen.add(roster.cluster());
+            if (last != null && !last.cluster().equals(roster.cluster())) {
+                oldNodes = isNew ? last.nodes() : NodeSet.EMPTY;
+            }
+            if (roster.isSettled()
+                    && !oldNodes.isEmpty()
+                    && oldNodes.and(report.status().members()).isEmpty()
+                    && oldNodes.minus(roster.nodes()).isEmpty()) {
+                rings.add(report.ringId());
+            }
+            last = roster;
+        }
+        return rings;
+    }
+
+    private List<Reported> quorateReports() {
+        return received.values().stream()
+                .flatMap(List::stream)
+                .filter(Reported::isQuorate)
+                .toList();
+    }
+
+    /**
      * The rings of nodes that an operator has given up afterwards. Only the operator's word puts them in an order with
      * the rings of the survivors.
      */
     Set<RingId> ringsOfNodesGivenUp() {
-        final List<Reported> quorate = received.values().stream()
-                .flatMap(List::stream)
-                .filter(Reported::isQuorate)
-                .toList();
+        final List<Reported> quorate = quorateReports();
         final List<Reported> ofSurvivors =
                 quorate.stream().filter(each -> hasLoweredVotes(each.status())).toList();
         return quorate.stream()

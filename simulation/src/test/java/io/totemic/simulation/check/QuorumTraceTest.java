@@ -16,6 +16,7 @@ import io.totemic.protocol.RingId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +46,37 @@ final class QuorumTraceTest {
                 report(8, members, new AgreedRoster(new ClusterId(cluster), isSettled, number, votes("123"), 3));
 
         assertThat(trace.ringsOfUnlistedNodes()).isEqualTo(isLeftOut ? Set.of(later) : Set.of());
+    }
+
+    /** Cluster 7 has run on node 1. Then a ring is quorate with a stored identity, and a roster of these nodes. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            only added nodes,        23, 9, 123, true
+            with the old node,       12, 9, 123, false
+            the same identity,       23, 7, 123, false
+            the old node is missing, 23, 9, 234, false
+            """)
+    void shouldLeaveOutOnlyRingsOnWhichAddedNodesContinueTheirOwnCluster(
+            final String name, final String members, final long cluster, final String listed, final boolean isLeftOut) {
+        trace.rostersChange();
+        report(4, "1", new AgreedRoster(new ClusterId(7), true, 1, votes("1"), 1));
+        final RingId later = report(8, members, new AgreedRoster(new ClusterId(cluster), true, 3, votes(listed), 3));
+
+        assertThat(trace.ringsOfReusedHosts()).isEqualTo(isLeftOut ? Set.of(later) : Set.of());
+        assertThat(trace.majorities()).as("rings whose leases are checked").contains(later);
+    }
+
+    @Test
+    void shouldCheckTheRingsOfReusedHostsIfTheEarlierClusterGoesOn() {
+        final AgreedRoster earlier = new AgreedRoster(new ClusterId(7), true, 1, votes("1"), 1);
+        final AgreedRoster reused = new AgreedRoster(new ClusterId(9), true, 3, votes("123"), 3);
+        trace.rostersChange();
+        report(4, "1", earlier);
+        final RingId first = report(8, "23", reused);
+        report(12, "1", earlier);
+        report(16, "23", reused);
+
+        assertThat(trace.ringsOfReusedHosts()).containsExactly(first);
     }
 
     private RingId report(final long seq, final String digits, final AgreedRoster roster) {

@@ -91,6 +91,12 @@ final class PeopleHistoryTest {
         assertPasses(173814128054L);
     }
 
+    /** A host with the roster of a trial run was added with most of the votes, and formed two rings alone. */
+    @Test
+    void shouldGrowByAReusedHostThatHasMostVotes() {
+        assertPasses(23055013553L);
+    }
+
     private static void assertPasses(final long seed) {
         final List<String> violations = new ArrayList<>();
         Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(seed, 1, outcome -> {
