@@ -43,7 +43,15 @@ public final class Report {
         System.out.flush();
     }
 
-    /** A claim: prints it, and whether it held. */
+    /** Prints a measurement. It depends on the speed of the host, so it has no part in the verdict. */
+    public void figure(final String format, final Object... arguments) {
+        say("figure  " + format, arguments);
+    }
+
+    /**
+     * Prints a check, and whether it held. A check finds a wrong result, a lost member or a hang. Its deadlines follow
+     * from the configuration, and it compares speed only with a peer or a baseline of the same run.
+     */
     public void claim(final boolean holds, final String format, final Object... arguments) {
         say((holds ? "ok      " : "BROKEN  ") + format, arguments);
         if (!holds) {
