@@ -96,7 +96,7 @@ final class PreparedKeepersTest {
         start(3);
         HOSTS.forEach(host -> awaitStatus(host, "/ready?for=rollout", 200));
         assertThat(get(1, "/cluster/status?format=text").body())
-                .contains("version " + ThisBuild.text() + " on nodes 1 2 3");
+                .contains("version " + ThisBuild.release() + " on nodes 1 2 3");
         assertThat(get(1, "/metrics").body())
                 .containsPattern("\ntotemic_state_disk_free_bytes [1-9]")
                 .contains("\ntotemic_lost_names 0");

@@ -128,7 +128,7 @@ public final class StatusPicture {
                 presence != null,
                 sources.seen().keepers().contains(id),
                 id.equals(sources.view().self().nodeId())
-                        ? ThisBuild.text()
+                        ? ThisBuild.release().toString()
                         : sources.view().membership().capabilities().versions().get(id));
     }
 

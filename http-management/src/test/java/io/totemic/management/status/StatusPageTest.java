@@ -267,7 +267,7 @@ final class StatusPageTest {
 
                 Changes, latest first
                   02:13:00  ring 1.2c of nodes 1, 2; left: 3; the token was lost
-                """.formatted(ThisBuild.text()));
+                """.formatted(ThisBuild.release()));
         assertThat(page.lines()).allMatch(line -> line.length() <= 80);
         assertThat(StatusPage.of(view, ZONE, true)).startsWith("\u001b[1;33m2 of 3 nodes");
     }
