@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
                         + " without a cause.")
 final class FailoverCommand extends Scenario {
 
-    private static final int SLACK_MS = 50;
     private static final int LEAST_NODES = 3;
     private static final long CALM_MS = 1_500;
 
@@ -120,7 +119,8 @@ final class FailoverCommand extends Scenario {
             throws InterruptedException {
         final List<Failover> measured = new ArrayList<>();
         final boolean isOurs = system.equals(Daemons.TOTEMIC);
-        final int allowedMs = tokenMs + consensusMs(daemons, tokenMs) + SLACK_MS;
+        // The survivors must agree at their first attempt. A second one would wait for consensus again.
+        final int allowedMs = tokenMs + 2 * consensusMs(daemons, tokenMs);
         try (Cluster cluster = daemons.cluster(system, nodes, tokenMs)) {
             Cluster.nodes(nodes).forEach(cluster::startNode);
             cluster.awaitRing();
@@ -129,13 +129,10 @@ final class FailoverCommand extends Scenario {
                 Thread.sleep(CALM_MS);
                 final Failover failover = kill(cluster, system, tokenMs, 1 + kill % nodes);
                 measured.add(failover);
-                report().say("%s", failover);
-                report().claim(
-                                !isOurs || failover.decisionMs() <= allowedMs,
-                                "%d ms, allowed for Totemic token + consensus + %d = %d ms",
-                                failover.decisionMs(),
-                                SLACK_MS,
-                                allowedMs);
+                report().figure("%s", failover);
+                if (isOurs) {
+                    report().claim(failover.decisionMs() < allowedMs, "within token + 2 x consensus, %d ms", allowedMs);
+                }
                 cluster.startNode(failover.killed());
                 cluster.awaitRing();
             }

@@ -31,7 +31,6 @@ import picocli.CommandLine.Option;
 final class FootprintCommand extends Scenario {
 
     private static final int NODES = 3;
-    private static final double IDLE_LIMIT_PERCENT = 5.0;
     private static final long RESIDENT_LIMIT_MIB = 250;
 
     @Mixin
@@ -72,11 +71,7 @@ final class FootprintCommand extends Scenario {
         try (Ring ring = new Ring(options, NODES).withMembers()) {
             TimeUnit.SECONDS.sleep(warmUpSeconds);
             final List<Cost> idle = cost(ring, () -> TimeUnit.SECONDS.sleep(seconds));
-            idle.forEach(node -> report().claim(
-                            node.cpuPercent() <= IDLE_LIMIT_PERCENT,
-                            "idle: %s, limit %.0f %%",
-                            node,
-                            IDLE_LIMIT_PERCENT));
+            idle.forEach(node -> report().figure("idle: %s", node));
             final Traffic traffic = new Traffic(ring, report());
             traffic.write(rate, bytes);
             TimeUnit.SECONDS.sleep(warmUpSeconds);

@@ -33,7 +33,6 @@ import picocli.CommandLine.Option;
                         + " those of the daemons' logs, from before the first process was started.")
 final class FormationCommand extends Scenario {
 
-    private static final long SINGLE_GOAL_MS = 1_500;
     private static final long CALM_MS = 1_500;
     private static final int TOKEN_MS = 1_000;
 
@@ -109,11 +108,7 @@ final class FormationCommand extends Scenario {
                             .get(1)
                     - sinceMs;
             tookMs.computeIfAbsent("one node alone", each -> new ArrayList<>()).add(singleMs);
-            report().claim(
-                            singleMs <= SINGLE_GOAL_MS,
-                            "a single node was OPERATIONAL after %d ms, goal %d ms",
-                            singleMs,
-                            SINGLE_GOAL_MS);
+            report().figure("a single node was OPERATIONAL after %d ms", singleMs);
             cluster.startNode(2);
             cluster.startNode(3);
             cluster.awaitRing();

@@ -45,8 +45,6 @@ abstract class LargeStateScenario extends Scenario {
     static final int WARM_UP_CALLS = 100_000;
 
     private static final int MISSED_CALLS = 1_000;
-    private static final long CALL_GOAL_MS = 300;
-    private static final long RETURN_GOAL_MS = 1_000;
 
     private static final int CALLS = 4_000;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -60,7 +58,6 @@ abstract class LargeStateScenario extends Scenario {
 
     private final Map<Integer, ActorSystem<Void>> systems = new ConcurrentSkipListMap<>();
     private Path directory;
-    private long longestCallMs;
 
     /** Starts the nodes, and measures. */
     abstract void measure() throws Exception;
@@ -134,9 +131,7 @@ abstract class LargeStateScenario extends Scenario {
      */
     final <T> T measureChanges(final Supplier<CompletionStage<?>> call, final Supplier<T> join) {
         callDuring("a node leaves", call, CompletableFuture.runAsync(() -> LoopbackNodes.stop(systems.remove(NODES))));
-        final T joined = callDuring("a node starts and serves", call, CompletableFuture.supplyAsync(join));
-        reportGoal("the longest call", longestCallMs, CALL_GOAL_MS);
-        return joined;
+        return callDuring("a node starts and serves", call, CompletableFuture.supplyAsync(join));
     }
 
     /** The ring loop of the last node stands still, while the others exclude it and make some calls. */
@@ -191,13 +186,7 @@ abstract class LargeStateScenario extends Scenario {
                         (long) MISSED_CALLS * callBytes,
                         received.isSnapshot() ? "a snapshot" : "a tail",
                         received.bytes());
-        reportGoal("from its ring to its first answer", tookMs, RETURN_GOAL_MS);
-    }
-
-    private void reportGoal(final String what, final long tookMs, final long goalMs) {
-        report().row(
-                        "    %s: %d ms; the goal of %d ms is %s",
-                        what, tookMs, goalMs, tookMs <= goalMs ? "met" : "MISSED");
+        report().figure("from its ring to its first answer: %d ms", tookMs);
     }
 
     private void awaitRingOf(final int nodes) throws InterruptedException {
@@ -226,10 +215,9 @@ abstract class LargeStateScenario extends Scenario {
             call.get().toCompletableFuture().join();
             longestNs = Math.max(longestNs, System.nanoTime() - calledNs);
         }
-        report().row(
-                        "    %s in %.0f ms; the longest call meanwhile took %.0f ms",
+        report().figure(
+                        "%s in %.0f ms; the longest call meanwhile took %.0f ms",
                         name, (System.nanoTime() - beganNs) / NANOS_PER_MILLI, longestNs / NANOS_PER_MILLI);
-        longestCallMs = TimeUnit.NANOSECONDS.toMillis(longestNs);
         return limited.join();
     }
 

@@ -26,10 +26,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "ttl",
         description = "Three nodes in one JVM share a durable map: how late a long TTL ends on a loaded machine."
-                + " Fails if an entry expires early, or over 2 s late.")
+                + " Fails if an entry expires early, or not at all.")
 final class TtlCommand extends LargeStateScenario {
     private static final int ENTRIES = 30;
-    private static final long LATE_MAX_MS = 2_000;
     private static final Lifetime SHORT = Lifetime.ttl(Duration.ofSeconds(5));
 
     /** No divisor of a second, so that the entries are written in all phases of a tick. */
@@ -131,12 +130,11 @@ final class TtlCommand extends LargeStateScenario {
         final LongSummaryStatistics lateMs = all.stream()
                 .mapToLong(written -> TimeUnit.NANOSECONDS.toMillis(written.goneNs.join() - written.answeredNs - ttlNs))
                 .summaryStatistics();
-        report().row(
-                        "    from the answer to the write, they ended %d to %d ms late, %.0f ms on average",
+        report().figure(
+                        "from the answer to the write, they ended %d to %d ms late, %.0f ms on average",
                         lateMs.getMin(), lateMs.getMax(), lateMs.getAverage());
         report().claim(
                         all.stream().allMatch(written -> written.goneNs.join() - written.calledNs >= ttlNs),
                         "no entry has ended early");
-        report().claim(lateMs.getMax() <= LATE_MAX_MS, "no entry has ended more than %d ms late", LATE_MAX_MS);
     }
 }

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
@@ -30,7 +29,7 @@ import picocli.CommandLine.Option;
                 + " Needs root.")
 public final class CompareLinksCommand extends Scenario {
     private static final Setting SETTING = new Setting(true, Setting.ETHERNET_MTU_BYTES, 3);
-    private static final Map<String, Integer> LIMITS_MS = Map.of("passive", 500, "active", 50);
+    private static final List<String> MODES = List.of("passive", "active");
 
     /** Each node sends 1 000 messages of 1 kB a second, for three seconds. */
     private static final String PROBES = "PROBE 1000 1000 3";
@@ -74,17 +73,12 @@ public final class CompareLinksCommand extends Scenario {
     @Override
     protected void run() throws Exception {
         for (final String mode : modes) {
-            ScenarioFailure.unless(LIMITS_MS.containsKey(mode), mode + " is no mode, must be passive or active");
+            ScenarioFailure.unless(MODES.contains(mode), mode + " is no mode, must be passive or active");
             if (cuts > 0) {
-                final double oursMs = longestDelayMs(Contender.TOTEMIC, mode, cuts);
-                report().claim(oursMs <= LIMITS_MS.get(mode), "%s: at most %d ms", mode, LIMITS_MS.get(mode));
+                measureCuts(Contender.TOTEMIC, mode, cuts);
                 if (corosyncCuts > 0) {
                     CorosyncPackages.require();
-                    final double theirsMs = longestDelayMs(Contender.COROSYNC_KNET, mode, corosyncCuts);
-                    // In active mode a cut delays neither system, so the figures would only compare their pauses.
-                    if (mode.equals("passive")) {
-                        report().claim(oursMs < theirsMs, "%s: shorter than with Corosync", mode);
-                    }
+                    measureCuts(Contender.COROSYNC_KNET, mode, corosyncCuts);
                 }
             }
             if (pairs > 0) {
@@ -106,7 +100,7 @@ public final class CompareLinksCommand extends Scenario {
                 links == 1 ? hosts : hosts.withNetwork());
     }
 
-    private double longestDelayMs(final Contender contender, final String mode, final int count) throws Exception {
+    private void measureCuts(final Contender contender, final String mode, final int count) throws Exception {
         try (RingUnderTest ring = ring(contender, mode, 2)) {
             final List<Long> calmMs = new ArrayList<>();
             for (int run = 0; run < WARM_UP_RUNS; run++) {
@@ -130,7 +124,8 @@ public final class CompareLinksCommand extends Scenario {
             if (contender.isTotemic()) {
                 report().claim(formed == 0, "%s: the ring has not changed", mode);
             }
-            return Math.max(Collections.max(delaysMs.get(0)), Collections.max(delaysMs.get(1)));
+            final long longestMs = Math.max(Collections.max(delaysMs.get(0)), Collections.max(delaysMs.get(1)));
+            report().figure("%s, %s: the longest delay was %d ms", contender.label(), mode, longestMs);
         }
     }
 

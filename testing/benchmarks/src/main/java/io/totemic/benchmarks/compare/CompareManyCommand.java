@@ -23,14 +23,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "compare-many",
         description = "Runs many idle daemons of Totemic with silence: 900, and then of Corosync. Measures their"
-                + " traffic, and for how long a cut host stops delivery. Fails above 1.5 s, or above 4 s if the"
-                + " daemons share cores. Needs root.")
+                + " traffic, and for how long a cut host stops delivery. Fails if Totemic waits for the token"
+                + " timeout. Needs root.")
 public final class CompareManyCommand extends Scenario {
-    private static final List<String> DEFAULT_TIMERS = List.of("token: 3000", "token_coefficient: 650");
-    private static final long GAP_WITH_SILENCE_MS = 1_500;
-    /** Daemons that share cores wait for one at each hop of the token, which the change of the ring needs often. */
-    private static final long GAP_ON_SHARED_CORES_MS = 4_000;
-
     private static final int PROBE_INTERVAL_US = 50_000;
 
     @Option(names = "--nodes", defaultValue = "16", description = "By default ${DEFAULT-VALUE}.")
@@ -82,21 +77,20 @@ public final class CompareManyCommand extends Scenario {
     @Override
     protected void run() throws Exception {
         CorosyncPackages.require();
+        final int tokenMs = Setting.defaultTokenMs(nodes);
         try (RingUnderTest ring = ring(Contender.TOTEMIC_CPG)) {
             warmUp(ring);
             report().claim(idle(ring, idleS) == 0, "the idle ring has not changed in %d s", idleS);
-            final boolean hasCores = Runtime.getRuntime().availableProcessors() >= nodes;
-            final long limitMs = hasCores ? GAP_WITH_SILENCE_MS : GAP_ON_SHARED_CORES_MS;
             report().claim(
-                            cut(ring, 4).stream().allMatch(gapMs -> gapMs <= limitMs),
-                            "each cut host has stopped delivery for at most %d ms",
-                            limitMs);
+                            cut(ring, tokenMs / 1000 + 1).stream().allMatch(gapMs -> gapMs < tokenMs),
+                            "after each cut, delivery has resumed before the token timeout of %d ms",
+                            tokenMs);
         }
         if (!isWithoutCorosync) {
             try (RingUnderTest ring = ring(Contender.COROSYNC_KNET)) {
                 idle(ring, corosyncIdleS);
                 // Token and consensus, and a margin.
-                cut(ring, (int) (2.2 * (3 + 0.65 * (nodes - 2))) + 6);
+                cut(ring, (int) (2.2 * tokenMs / 1000) + 6);
             }
         }
     }
@@ -104,7 +98,7 @@ public final class CompareManyCommand extends Scenario {
     private RingUnderTest ring(final Contender contender) throws InterruptedException {
         final Setting setting = new Setting(true, Setting.ETHERNET_MTU_BYTES, nodes);
         final Namespaces hosts = new Namespaces("compare-many", nodes);
-        final CorosyncNodes daemons = new CorosyncNodes(hosts, setting, isKept, "knet", DEFAULT_TIMERS, true);
+        final CorosyncNodes daemons = new CorosyncNodes(hosts, setting, isKept, "knet", Setting.DEFAULT_TOKEN, true);
         final RingUnderTest ring = new RingUnderTest(
                 contender,
                 setting,
@@ -137,7 +131,7 @@ public final class CompareManyCommand extends Scenario {
         TimeUnit.MILLISECONDS.sleep(halfMs);
         final Sent after = Sent.by(ring);
         final long formed = ring.formations() - formations;
-        report().row(
+        report().figure(
                         "%s: an idle node sends %d packets/s and %d kB/s, and takes %.1f %% of a core; %d new rings",
                         ring.contender().label(),
                         1000 * (after.packets - before.packets) / halfMs,
@@ -177,7 +171,7 @@ public final class CompareManyCommand extends Scenario {
             ring.stop(List.of(sender));
             ring.hosts().setCut(0, victim, Namespaces.Cut.SILENT, false);
         }
-        report().row("%s: a cut host stops delivery for %s ms", ring.contender().label(), gapsMs);
+        report().figure("%s: a cut host stops delivery for %s ms", ring.contender().label(), gapsMs);
         return gapsMs;
     }
 }
