@@ -5,13 +5,13 @@
 package io.totemic.benchmarks;
 
 import io.totemic.benchmarks.compare.GroupSections;
+import io.totemic.benchmarks.harness.Baseline;
 import io.totemic.benchmarks.harness.BenchProgram;
 import io.totemic.benchmarks.maps.MapSections;
+import io.totemic.benchmarks.turns.Entrants;
 import io.totemic.benchmarks.turns.Network;
-import io.totemic.benchmarks.turns.Samples;
-import io.totemic.benchmarks.turns.Section;
-import io.totemic.benchmarks.turns.Timing;
-import io.totemic.systemtests.harness.Build;
+import io.totemic.benchmarks.turns.RivalTable;
+import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.RingOptions;
@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,25 +72,26 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
             description = "Gets the samples and the table of each section; by default ${DEFAULT-VALUE}.")
     private Path output;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Turns of each system; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            defaultValue = "20",
+            description = "Pairs of turns for each case and peer; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "1",
-            description = "Of each case in a turn; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", defaultValue = "0.5", description = "Of load in a turn; by default ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--warm-up",
             defaultValue = "60",
-            description = "Most seconds of load before a turn, while JVMs compile; by default ${DEFAULT-VALUE}.")
+            description = "Most seconds of load on JVMs before each case; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
     @Option(
             names = "--baseline",
-            paramLabel = "COMMIT",
-            description = "Another build, in place of the other systems in CLIENTS, EMBEDDED, MAPS and DURABLE.")
+            paramLabel = "COMMIT|TREE",
+            description = "Another build, in place of the other systems in CLIENTS, EMBEDDED, MAPS and DURABLE."
+                    + " The tree . compares this build with itself.")
     private String commit;
 
     @Option(names = "--builds", description = "Where that build is made and kept; by default in --output.")
@@ -108,12 +108,12 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
     @Override
     protected void run() throws Exception {
         Namespaces.requirePossible();
-        ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
+        final Turns turns = new Turns(rounds, seconds, warmUpS, report());
         Files.createDirectories(output);
         for (final Part part : parts) {
             report().say("section %s", part);
             try {
-                measure(part);
+                measure(part, turns);
             } catch (final ScenarioFailure failure) {
                 // The others are still worth measuring.
                 report().claim(false, "section %s: %s", part, failure.getMessage());
@@ -121,40 +121,10 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
         }
     }
 
-    private void measure(final Part part) throws IOException, InterruptedException {
-        final Timing timing = new Timing(warmUpS, seconds);
-        final RingOptions options = RingOptions.of("--keep=" + isKept);
-        final GroupSections groups = new GroupSections(timing, report(), options);
-        final IntFunction<MapSections> maps = nodes -> new MapSections(timing, report(), options, nodes);
+    private void measure(final Part part, final Turns turns) throws IOException, InterruptedException {
         switch (part) {
             case OUTAGES ->
                 runCommand(part, Commands.java(BenchProgram.MAIN_CLASS, "outages", "--table=" + file(part, ".md")));
-            case CLIENTS -> {
-                final Samples samples =
-                        compare(part, baseline().map(groups::clientsBeside).orElseGet(groups::clients));
-                if (commit == null) {
-                    plot(samples);
-                }
-            }
-            case EMBEDDED ->
-                compare(part, baseline().map(groups::embeddedBeside).orElseGet(groups::embedded));
-            case MAPS ->
-                compare(
-                        part,
-                        baseline()
-                                .map(home -> maps.apply(3).writesBeside(home, false))
-                                .orElseGet(maps.apply(3)::inMemory));
-            case DURABLE ->
-                compare(
-                        part,
-                        baseline()
-                                .map(home -> maps.apply(3).writesBeside(home, true))
-                                .orElseGet(() -> maps.apply(3).durable(Network.DIRECT)));
-            case DELAYED_CLIENTS -> compare(part, groups.delayedClients());
-            case DELAYED_MAPS -> compare(part, maps.apply(3).writesOver(Network.DELAYED));
-            case DELAYED_DURABLE -> compare(part, maps.apply(3).durable(Network.DELAYED));
-            case FIVE_NODES -> compare(part, maps.apply(5).writesOver(Network.DIRECT));
-            case SEVEN_NODES -> compare(part, maps.apply(7).writesOver(Network.DIRECT));
             case LARGE_MAP ->
                 runCommand(
                         part,
@@ -167,22 +137,52 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
                                 BenchProgram.MAIN_CLASS,
                                 "map",
                                 "--entries=1000000"));
+            default -> compare(part, turns);
         }
     }
 
-    private Optional<Path> baseline() throws IOException, InterruptedException {
-        return commit == null
-                ? Optional.empty()
-                : Optional.of(Build.homeOf(commit, (builds == null ? output : builds).toAbsolutePath()));
+    private void compare(final Part part, final Turns turns) throws IOException, InterruptedException {
+        final RingOptions options = RingOptions.of("--keep=" + isKept);
+        final RivalTable table = new RivalTable();
+        try (Entrants entrants = new Entrants()) {
+            final GroupSections groups = new GroupSections(turns, entrants, table, options);
+            final IntFunction<MapSections> maps = nodes -> new MapSections(turns, entrants, table, options, nodes);
+            if (commit == null) {
+                besidePeers(part, groups, maps);
+            } else {
+                switch (part) {
+                    case CLIENTS -> groups.clientsBeside(baseline());
+                    case EMBEDDED -> groups.embeddedBeside(baseline());
+                    case MAPS, DURABLE -> maps.apply(3).writesBeside(baseline(), part == Part.DURABLE);
+                    default -> besidePeers(part, groups, maps);
+                }
+            }
+        } finally {
+            // The rows before a failure are still worth having.
+            Files.writeString(file(part, ".tsv"), table.allPairs());
+            Files.writeString(file(part, ".md"), table.toString());
+            System.out.println("\n" + table);
+        }
     }
 
-    private Samples compare(final Part part, final Section section) throws IOException, InterruptedException {
-        final Samples samples =
-                Samples.take(section.entrants(), rounds, Files.newBufferedWriter(file(part, ".tsv")), report());
-        final String table = section.table().apply(samples).toString();
-        Files.writeString(file(part, ".md"), table);
-        System.out.println("\n" + table);
-        return samples;
+    private void besidePeers(final Part part, final GroupSections groups, final IntFunction<MapSections> maps)
+            throws IOException, InterruptedException {
+        switch (part) {
+            case CLIENTS -> plot(groups.clients());
+            case EMBEDDED -> groups.embedded();
+            case MAPS -> maps.apply(3).inMemory();
+            case DURABLE -> maps.apply(3).durable(Network.DIRECT);
+            case DELAYED_CLIENTS -> groups.delayedClients();
+            case DELAYED_MAPS -> maps.apply(3).writesOver(Network.DELAYED);
+            case DELAYED_DURABLE -> maps.apply(3).durable(Network.DELAYED);
+            case FIVE_NODES -> maps.apply(5).writesOver(Network.DIRECT);
+            case SEVEN_NODES -> maps.apply(7).writesOver(Network.DIRECT);
+            case OUTAGES, LARGE_MAP -> throw new IllegalArgumentException(part + " takes no turns");
+        }
+    }
+
+    private Path baseline() throws IOException, InterruptedException {
+        return Baseline.homeOf(commit, builds == null ? output : builds);
     }
 
     private void runCommand(final Part part, final List<String> command) throws IOException, InterruptedException {
@@ -196,8 +196,8 @@ plot 'latency.txt' using 1:5 title 'Corosync at its best, p99' lc '#d55e00' lw 2
         ScenarioFailure.unless(status == 0, "see " + log);
     }
 
-    private void plot(final Samples samples) throws IOException, InterruptedException {
-        Files.writeString(output.resolve("latency.txt"), GroupSections.latencyByLoad(samples));
+    private void plot(final String latencyByLoad) throws IOException, InterruptedException {
+        Files.writeString(output.resolve("latency.txt"), latencyByLoad);
         Files.writeString(output.resolve("latency.gnuplot"), PLOT);
         final Commands.Output gnuplot = Commands.run(List.of("gnuplot", "latency.gnuplot"), output);
         ScenarioFailure.unless(gnuplot.status() == 0, "gnuplot does not draw the plot: " + gnuplot.text());

@@ -6,17 +6,22 @@ package io.totemic.benchmarks;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.turns.Figure;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Side;
+import io.totemic.benchmarks.turns.Turns;
+import io.totemic.systemtests.harness.ScenarioFailure;
 import java.lang.management.ManagementFactory;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
+import picocli.CommandLine.Option;
 
 /** Claims that an operation costs at most twice as much in a large crowd, such as of waiters, as in a small one. */
 abstract class CrowdScenario extends LargeStateScenario {
     static final int FEW = 100;
     static final int MANY = 10_000;
 
-    private static final double RATIO_MAX = 2;
+    private static final double SPEED_RATIO_MIN = 0.5;
+    private static final double WARM_UP_S = 10;
 
     /** The cost of one operation, in microseconds. */
     record Cost(double elapsed, double processor) {
@@ -30,11 +35,8 @@ abstract class CrowdScenario extends LargeStateScenario {
         void run(int number) throws InterruptedException;
     }
 
-    /** The words of the report, as in "a grant among 100 waiters". */
-    record Wording(String operation, String preposition, String crowd) {}
-
-    private final List<Cost> few = new ArrayList<>();
-    private final List<Cost> many = new ArrayList<>();
+    @Option(names = "--rounds", defaultValue = "20", description = "Pairs of turns; by default ${DEFAULT-VALUE}.")
+    private int rounds;
 
     /** Runs the operation so many times, and returns the mean. */
     static Cost costOf(final int times, final Operation operation) throws InterruptedException {
@@ -49,39 +51,28 @@ abstract class CrowdScenario extends LargeStateScenario {
                 (system.getProcessCpuTime() - processorNs) / NANOS_PER_MICRO / times);
     }
 
-    final void addRound(final Cost withFew, final Cost withMany) {
-        few.add(withFew);
-        many.add(withMany);
+    /** The sides ignore the length of these turns, and make a fixed number of operations in each. */
+    final Turns turns() {
+        ScenarioFailure.unless(rounds > 0, "--rounds must be at least 1");
+        return new Turns(rounds, Turns.SECONDS, WARM_UP_S, report());
     }
 
-    /** Reports the medians of all rounds, and claims their ratios. */
-    final void compareRounds(final Wording wording) {
-        compareRounds(wording, MANY);
+    /** Lets the two crowds take turns. {@code what} names the operation, as in "a grant among waiters". */
+    final void compare(final String what, final int size, final Side.Turn<Cost> many, final Side.Turn<Cost> few)
+            throws InterruptedException {
+        final Samples<Cost> samples = turns().take(what, List.of(Side.here("many", many), Side.here("few", few)));
+        claim("elapsed time", Figure.cost(Cost::elapsed), samples, size);
+        claim("processor time of all nodes", Figure.cost(Cost::processor), samples, size);
     }
 
-    /** The same for a large crowd of this size. Later rounds begin another comparison. */
-    final void compareRounds(final Wording wording, final int size) {
-        compare("elapsed time", Cost::elapsed, wording, size);
-        compare("processor time of all nodes", Cost::processor, wording, size);
-        few.clear();
-        many.clear();
-    }
-
-    private void compare(final String what, final ToDoubleFunction<Cost> part, final Wording wording, final int size) {
-        final double withFew = Median.of(few, part).middle();
-        final double withMany = Median.of(many, part).middle();
-        report().row(
-                        "    %s of a %s, the median of %d rounds: %.1f us %s %d %s, %.1f us %s %,d",
+    private void claim(final String what, final Figure<Cost> cost, final Samples<Cost> samples, final int size) {
+        report().figure(
+                        "%s in us: %s with %d, and %s with %,d",
                         what,
-                        wording.operation,
-                        few.size(),
-                        withFew,
-                        wording.preposition,
+                        Median.of(samples.of(1), cost.value()),
                         FEW,
-                        wording.crowd,
-                        withMany,
-                        wording.preposition,
+                        Median.of(samples.of(0), cost.value()),
                         size);
-        report().claim(withMany <= RATIO_MAX * withFew, "the ratio is at most 2: %.2f", withMany / withFew);
+        turns().claimAtLeast(SPEED_RATIO_MIN, samples.ratios(cost), "the first relative to the second");
     }
 }

@@ -6,6 +6,9 @@ package io.totemic.benchmarks;
 
 import io.totemic.Totemic;
 import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.turns.Figure;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Side;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Subscription;
@@ -18,7 +21,6 @@ import io.totemic.topic.From;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -40,12 +42,9 @@ final class MessagingCommand extends CrowdScenario {
     private static final int KEYS = 1_000;
     private static final long JOB_BYTES_MAX = 1_000;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Rounds; by default ${DEFAULT-VALUE}.")
-    private int rounds;
-
     @Option(
             names = "--jobs",
-            defaultValue = "30000",
+            defaultValue = "5000",
             description = "Jobs or writes of each turn; by default ${DEFAULT-VALUE}.")
     private int jobs;
 
@@ -55,7 +54,7 @@ final class MessagingCommand extends CrowdScenario {
             description = "Jobs in the long queue; by default ${DEFAULT-VALUE}.")
     private int waiting;
 
-    @Option(names = "--events", defaultValue = "500", description = "Events of each turn; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--events", defaultValue = "125", description = "Events of each turn; by default ${DEFAULT-VALUE}.")
     private int events;
 
     private List<Totemic> nodes;
@@ -72,7 +71,7 @@ final class MessagingCommand extends CrowdScenario {
 
     @Override
     void measure() throws InterruptedException {
-        ScenarioFailure.unless(rounds > 0 && jobs > 0 && waiting > 0 && events > 0, "all numbers must be at least 1");
+        ScenarioFailure.unless(jobs > 0 && waiting > 0 && events > 0, "all numbers must be at least 1");
         nodes = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> Totemic.get(start(node)))
                 .toList();
@@ -90,21 +89,16 @@ final class MessagingCommand extends CrowdScenario {
                         MapSettings.of(Integer.class, String.class).durable()))
                 .toList();
         final QueueLoad queue = new QueueLoad(openQueue("rival"), VALUE);
-        final List<Double> writes = new ArrayList<>();
-        final List<Double> completed = new ArrayList<>();
-        for (int round = 0; round <= rounds; round++) {
-            writes.add(callAll(jobs, i -> maps.get(i % NODES).put(i % KEYS, VALUE)));
-            completed.add(1e6 / queue.costOfJob(jobs).elapsed());
-        }
-        // In the first round the compilers are still at work.
-        final Median ofMap = Median.of(writes.subList(1, writes.size()), Double::doubleValue);
-        final Median ofQueue = Median.of(completed.subList(1, completed.size()), Double::doubleValue);
-        report().row("    writes to a map a second, %d in flight: %s", IN_FLIGHT, ofMap);
-        report().row("    jobs put, handled and acknowledged a second, %d in flight: %s", IN_FLIGHT, ofQueue);
-        report().claim(
-                        3 * ofQueue.middle() >= ofMap.middle(),
-                        "the ratio is at least a third: %.2f",
-                        ofQueue.middle() / ofMap.middle());
+        final Side<Double> completed =
+                Side.here("queue", seconds -> 1e6 / queue.costOfJob(jobs).elapsed());
+        final Side<Double> writes = Side.here(
+                "map", seconds -> callAll(jobs, i -> maps.get(i % NODES).put(i % KEYS, VALUE)));
+        final Samples<Double> samples =
+                turns().take("a queue beside a map, " + IN_FLIGHT + " calls in flight", List.of(completed, writes));
+        final Figure<Double> rate = Figure.rate(Double::doubleValue);
+        report().figure("jobs put, handled and acknowledged a second: %s", Median.of(samples.of(0), rate.value()));
+        report().figure("writes to a map a second: %s", Median.of(samples.of(1), rate.value()));
+        turns().claimAtLeast(1.0 / 3, samples.ratios(rate), "jobs relative to writes");
         queue.destroy(0);
     }
 
@@ -120,10 +114,11 @@ final class MessagingCommand extends CrowdScenario {
             throws InterruptedException {
         final QueueLoad few = filled("few " + kind, FEW, put);
         final QueueLoad many = filled("many " + kind, waiting, put);
-        for (int round = 0; round < rounds; round++) {
-            addRound(few.costOfJob(jobs), many.costOfJob(jobs));
-        }
-        compareRounds(new Wording("job", "beside", kind + " jobs"), waiting);
+        compare(
+                "a job beside " + kind + " jobs",
+                waiting,
+                seconds -> many.costOfJob(jobs),
+                seconds -> few.costOfJob(jobs));
         few.destroy(FEW);
         many.destroy(waiting);
     }
@@ -141,12 +136,11 @@ final class MessagingCommand extends CrowdScenario {
                 .map(node -> ReplicatedTopic.open(
                         node, "heard", TopicSettings.of(String.class).durable()))
                 .toList();
-        // Not counted: the compilers are still at work.
-        costOfDelivery(topics, SUBSCRIBERS);
-        for (int round = 0; round < rounds; round++) {
-            addRound(costOfDelivery(topics, FEW), costOfDelivery(topics, SUBSCRIBERS));
-        }
-        compareRounds(new Wording("delivery", "among", "subscribers"), SUBSCRIBERS);
+        compare(
+                "a delivery among subscribers",
+                SUBSCRIBERS,
+                seconds -> costOfDelivery(topics, SUBSCRIBERS),
+                seconds -> costOfDelivery(topics, FEW));
     }
 
     /** Each event reaches all subscribers before the next is published, so that none can take several at once. */

@@ -49,13 +49,7 @@ final class WaitersCommand extends CrowdScenario {
         }
     }
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Rounds; by default ${DEFAULT-VALUE}.")
-    private int rounds;
-
-    @Option(
-            names = "--grants",
-            defaultValue = "3000",
-            description = "Grants of each turn; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--grants", defaultValue = "700", description = "Grants of each turn; by default ${DEFAULT-VALUE}.")
     private int grants;
 
     private List<Locks> tables;
@@ -72,21 +66,16 @@ final class WaitersCommand extends CrowdScenario {
 
     @Override
     void measure() throws InterruptedException {
-        ScenarioFailure.unless(rounds > 0 && grants > 0, "--rounds and --grants must be at least 1");
+        ScenarioFailure.unless(grants > 0, "--grants must be at least 1");
         tables = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> Locks.open(Totemic.get(start(node)), "waiters"))
                 .toList();
         final Line shortLine = new Line(FEW);
         final Line longLine = new Line(MANY);
-        shortLine.turn();
-        longLine.turn();
-        for (int round = 0; round < rounds; round++) {
-            addRound(shortLine.turn(), longLine.turn());
-        }
+        compare("a grant among waiters", MANY, seconds -> longLine.turn(), seconds -> shortLine.turn());
         tables.forEach(Locks::close);
         for (final Line line : List.of(shortLine, longLine)) {
             line.answers.stream().filter(Locks.Held.class::isInstance).forEach(held -> ((Locks.Held) held).close());
         }
-        compareRounds(new Wording("grant", "among", "waiters"));
     }
 }

@@ -23,10 +23,7 @@ import picocli.CommandLine.Option;
         description = "Three nodes in one JVM share a map: a put beside 100 and 10 000 watchers of other keys."
                 + " Fails if its cost more than doubles.")
 final class WatchersCommand extends CrowdScenario {
-    @Option(names = "--rounds", defaultValue = "5", description = "Rounds; by default ${DEFAULT-VALUE}.")
-    private int rounds;
-
-    @Option(names = "--puts", defaultValue = "4000", description = "Puts of each turn; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--puts", defaultValue = "1500", description = "Puts of each turn; by default ${DEFAULT-VALUE}.")
     private int puts;
 
     private final AtomicLong needlessCalls = new AtomicLong();
@@ -43,7 +40,7 @@ final class WatchersCommand extends CrowdScenario {
 
     @Override
     void measure() throws InterruptedException {
-        ScenarioFailure.unless(rounds > 0 && puts > 0, "--rounds and --puts must be at least 1");
+        ScenarioFailure.unless(puts > 0, "--puts must be at least 1");
         final ReplicatedMap<String, String> map = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> ReplicatedMap.open(
                         Totemic.get(start(node)), "watched", MapSettings.of(String.class, String.class)))
@@ -51,13 +48,7 @@ final class WatchersCommand extends CrowdScenario {
                 .get(0);
         callAll(WARM_UP_CALLS, i -> map.put("other", ""));
         callAll(MANY, i -> map.put(keyOf(i), ""));
-        // Not counted: the compilers are still at work.
-        beside(FEW, map);
-        beside(MANY, map);
-        for (int round = 0; round < rounds; round++) {
-            addRound(beside(FEW, map), beside(MANY, map));
-        }
-        compareRounds(new Wording("put", "beside", "watchers"));
+        compare("a put beside watchers", MANY, seconds -> beside(MANY, map), seconds -> beside(FEW, map));
         report().claim(needlessCalls.get() == 0, "no watcher was called for another key");
     }
 

@@ -4,8 +4,9 @@
  */
 package io.totemic.benchmarks.clients;
 
+import io.totemic.benchmarks.harness.Baseline;
 import io.totemic.benchmarks.turns.Entrant;
-import io.totemic.benchmarks.turns.Timing;
+import io.totemic.benchmarks.turns.Side;
 import io.totemic.systemtests.clients.Credentials;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
@@ -16,37 +17,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Three servers, which are frozen between their turns, and a JVM whose clients exist only during a turn. */
+/** Three servers, and a JVM with their clients. */
 final class ClientEntrant implements Entrant {
-    /** After a start or a freeze, the servers elect a leader or form a ring within this time. */
+    /** After a start, the servers elect a leader or form a ring within this time. */
     private static final long SETTLE_S = 5;
-
-    private static final String OTHER_BUILD = "the other build";
 
     private final Setup setup;
     private final Supplier<Cluster> newCluster;
     private final List<String> servers;
-    private final Timing timing;
-    private final List<Calls> measured;
     private Optional<Path> otherBuild = Optional.empty();
     private Cluster cluster;
     private NodeProcess load;
 
-    ClientEntrant(
-            final Setup setup,
-            final Supplier<Cluster> newCluster,
-            final List<String> servers,
-            final Timing timing,
-            final List<Calls> measured) {
+    ClientEntrant(final Setup setup, final Supplier<Cluster> newCluster, final List<String> servers) {
         this.setup = setup;
         this.newCluster = newCluster;
         this.servers = servers;
-        this.timing = timing;
-        this.measured = measured;
     }
 
     /** With the clients of the build in that directory. */
@@ -56,12 +45,7 @@ final class ClientEntrant implements Entrant {
     }
 
     @Override
-    public String name() {
-        return otherBuild.isPresent() ? OTHER_BUILD : setup.label;
-    }
-
-    @Override
-    public void prepare() throws IOException, InterruptedException {
+    public void start() throws IOException, InterruptedException {
         cluster = newCluster.get();
         Credentials.create(cluster.directory());
         Cluster.nodes(servers.size()).forEach(cluster::startNode);
@@ -75,35 +59,27 @@ final class ClientEntrant implements Entrant {
                 servers.size() + 1,
                 otherBuild.map(home -> Commands.withClassesOf(home, command)).orElse(command),
                 cluster.directory());
-        takeTurn((figure, value) -> {});
-    }
-
-    @Override
-    public void takeTurn(final BiConsumer<String, Double> figures) throws InterruptedException {
-        cluster.setFrozen(false);
         TimeUnit.SECONDS.sleep(SETTLE_S);
-        cluster.processes()
-                .forEach(
-                        server -> ScenarioFailure.unless(server.isAlive(), "a server has ended" + server.lastOutput()));
-        final List<Long> pids = Stream.concat(cluster.processes().stream(), Stream.of(load))
-                .map(NodeProcess::pid)
-                .toList();
-        for (final Calls calls : measured) {
-            load.ask("OPEN " + calls, "OPENED");
-            timing.warmUp(pids, () -> measure(calls));
-            figures.accept(calls.label, measure(calls));
-            load.ask("CLOSE", "CLOSED");
-        }
-        cluster.setFrozen(true);
     }
 
-    private double measure(final Calls calls) throws InterruptedException {
-        return Double.parseDouble(load.ask("RUN " + calls + " " + Math.round(timing.seconds() * 1e3), "RATE")
-                .text(0));
+    /** Replaces its clients with those for these calls. They stay connected between the turns. */
+    Side<Double> connect(final Calls calls) throws InterruptedException {
+        for (final NodeProcess server : cluster.processes()) {
+            ScenarioFailure.unless(server.isAlive(), "a server has ended" + server.lastOutput());
+        }
+        load.ask("CLOSE", "CLOSED");
+        load.ask("OPEN " + calls, "OPENED");
+        return new Side<>(
+                otherBuild.isPresent() ? Baseline.NAME : setup.label,
+                Stream.concat(cluster.processes().stream(), Stream.of(load))
+                        .map(NodeProcess::pid)
+                        .toList(),
+                seconds -> Double.parseDouble(load.ask("RUN " + calls + " " + Math.round(seconds * 1e3), "RATE")
+                        .text(0)));
     }
 
     @Override
-    public void close() {
+    public void stop() {
         if (load != null) {
             load.beginToKill();
         }

@@ -4,19 +4,22 @@
  */
 package io.totemic.benchmarks.clients;
 
-import io.totemic.benchmarks.turns.Entrant;
+import io.totemic.benchmarks.harness.Baseline;
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.turns.Entrants;
+import io.totemic.benchmarks.turns.Figure;
 import io.totemic.benchmarks.turns.RivalTable;
 import io.totemic.benchmarks.turns.Samples;
-import io.totemic.benchmarks.turns.Timing;
+import io.totemic.benchmarks.turns.Side;
+import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.clients.KeeperRing;
-import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
-import java.io.Writer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import picocli.CommandLine.Command;
@@ -27,6 +30,7 @@ import picocli.CommandLine.Option;
 @Command(name = "compare-clients", description = "Clients of three keepers beside etcd with jetcd: puts and locks.")
 public final class CompareClientsCommand extends Scenario {
     private static final int PORTS_APART = 20;
+    private static final Figure<Double> RATE = Figure.rate(Double::doubleValue);
 
     @Mixin
     private RingOptions options;
@@ -44,7 +48,7 @@ public final class CompareClientsCommand extends Scenario {
     @Option(names = "--calls", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default all.")
     private List<Calls> measured = List.of(Calls.values());
 
-    @Option(names = "--baseline", paramLabel = "COMMIT", description = "Another build, in place of etcd.")
+    @Option(names = "--baseline", paramLabel = "COMMIT|TREE", description = "Another build, in place of etcd.")
     private String commit;
 
     @Option(
@@ -53,22 +57,19 @@ public final class CompareClientsCommand extends Scenario {
             description = "Where that build is made and kept; by default ${DEFAULT-VALUE}.")
     private Path builds;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "3",
-            description = "How long each is measured; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", defaultValue = "0.5", description = "Of load in a turn; by default ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--warm-up",
-            defaultValue = "40",
-            description = "Most seconds of load before that; by default ${DEFAULT-VALUE}.")
+            defaultValue = "90",
+            description = "Most seconds of load on JVMs before each case; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
     @Option(
             names = "--rounds",
-            defaultValue = "3",
-            description = "How often each is measured; by default ${DEFAULT-VALUE}.")
+            defaultValue = "20",
+            description = "Pairs of turns for each case and peer; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Override
@@ -78,80 +79,72 @@ public final class CompareClientsCommand extends Scenario {
 
     @Override
     protected void run() throws Exception {
-        ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
-        if (commit != null) {
-            compareBuilds(Build.homeOf(commit, builds.toAbsolutePath()));
-            return;
+        final Turns turns = new Turns(rounds, seconds, warmUpS, report());
+        final List<ClientEntrant> all = commit == null ? chosenSetups() : bothBuilds();
+        final boolean isCompared = commit != null || (setups.size() > 1 && setups.contains(Setup.TOTEMIC));
+        final RivalTable table = new RivalTable();
+        try (Entrants entrants = new Entrants()) {
+            for (final ClientEntrant each : all) {
+                entrants.start(each);
+            }
+            for (final Calls calls : measured) {
+                final Samples<Double> samples = measure(turns, all, calls);
+                if (isCompared) {
+                    table.row(calls.label, samples, RATE);
+                }
+                if (isCompared && commit == null) {
+                    turns.claimAtLeast(1, samples.ratios(RATE), calls.label + ", relative to etcd");
+                }
+            }
         }
-        final List<String> peers = setups.stream()
-                .filter(setup -> setup != Setup.TOTEMIC)
-                .map(setup -> setup.label)
-                .toList();
-        if (!peers.isEmpty()) {
+        if (isCompared) {
+            System.out.println("\n" + table);
+        }
+    }
+
+    private Samples<Double> measure(final Turns turns, final List<ClientEntrant> all, final Calls calls)
+            throws InterruptedException {
+        final List<Side<Double>> sides = new ArrayList<>();
+        for (final ClientEntrant each : all) {
+            sides.add(each.connect(calls));
+        }
+        final Samples<Double> samples = turns.take(calls.label, sides);
+        for (int side = 0; side < sides.size(); side++) {
+            report().figure("%s: %s", sides.get(side).name(), Median.of(samples.of(side), RATE.value()));
+        }
+        return samples;
+    }
+
+    /** Totemic comes first. */
+    private List<ClientEntrant> chosenSetups() throws InterruptedException {
+        if (setups.stream().anyMatch(setup -> setup != Setup.TOTEMIC)) {
             final Commands.Output version = Commands.run(List.of(etcd, "--version"), Path.of("/"));
             ScenarioFailure.unless(
                     version.status() == 0, "install Debian's etcd-server, or give --etcd an absolute path");
             report().say("%s", version.text().lines().findFirst().orElse(etcd));
         }
-        final Samples samples =
-                Samples.take(setups.stream().map(this::entrantOf).toList(), rounds, Writer.nullWriter(), report());
-        for (final Calls calls : measured) {
-            setups.forEach(setup ->
-                    report().row("%-44s %-42s %s", calls.label, setup.label, samples.of(setup.label, calls.label)));
-        }
-        if (!peers.isEmpty() && setups.contains(Setup.TOTEMIC)) {
-            compare(samples, peers);
-        }
+        return setups.stream().sorted().map(this::entrantOf).toList();
     }
 
-    private void compareBuilds(final Path home) throws IOException, InterruptedException {
-        // A frozen ring keeps its ports.
+    private List<ClientEntrant> bothBuilds() throws IOException, InterruptedException {
+        final Path home = Baseline.homeOf(commit, builds);
         final RingOptions beside = RingOptions.of(
                 "--port=" + (options.port() + PORTS_APART),
                 "--http-port=" + (options.httpPort(1) + PORTS_APART),
                 "--keep=" + options.isKept());
-        final Entrant other = new ClientEntrant(
-                        Setup.TOTEMIC,
-                        () -> new KeeperRing(beside).ofBuild(home),
-                        KeeperRing.servers(beside),
-                        new Timing(warmUpS, seconds),
-                        measured)
-                .ofBuild(home);
-        final Samples samples =
-                Samples.take(List.of(entrantOf(Setup.TOTEMIC), other), rounds, Writer.nullWriter(), report());
-        final RivalTable table = new RivalTable().of(samples, Setup.TOTEMIC.label, List.of(other.name()));
-        for (final Calls calls : measured) {
-            table.rate(calls.label, calls.label);
-        }
-        System.out.println("\n" + table);
+        return List.of(
+                entrantOf(Setup.TOTEMIC),
+                new ClientEntrant(Setup.TOTEMIC, () -> new KeeperRing(beside).ofBuild(home), KeeperRing.servers(beside))
+                        .ofBuild(home));
     }
 
-    private Entrant entrantOf(final Setup setup) {
-        final Timing timing = new Timing(warmUpS, seconds);
+    private ClientEntrant entrantOf(final Setup setup) {
         if (setup == Setup.TOTEMIC) {
-            return new ClientEntrant(
-                    setup, () -> new KeeperRing(options), KeeperRing.servers(options), timing, measured);
+            return new ClientEntrant(setup, () -> new KeeperRing(options), KeeperRing.servers(options));
         }
         // Each server has two ports, and the keepers have the first ones.
         final int port = options.httpPort(1)
                 + 2 * EtcdServers.NODES * (1 + List.copyOf(setups).indexOf(setup));
-        return new ClientEntrant(
-                setup,
-                () -> new EtcdServers(etcd, port, options.isKept()),
-                EtcdServers.servers(port),
-                timing,
-                measured);
-    }
-
-    private void compare(final Samples samples, final List<String> peers) {
-        final RivalTable table = new RivalTable().of(samples, Setup.TOTEMIC.label, peers);
-        for (final Calls calls : measured) {
-            table.rate(calls.label, calls.label);
-            final double ours = samples.of(Setup.TOTEMIC.label, calls.label).middle();
-            final double theirs = samples.of(samples.best(peers, calls.label, true), calls.label)
-                    .middle();
-            report().claim(ours >= theirs, "%s: %.0f, at least etcd's %.0f", calls.label, ours, theirs);
-        }
-        System.out.println("\n" + table);
+        return new ClientEntrant(setup, () -> new EtcdServers(etcd, port, options.isKept()), EtcdServers.servers(port));
     }
 }

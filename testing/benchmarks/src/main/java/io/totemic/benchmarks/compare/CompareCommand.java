@@ -37,7 +37,7 @@ public final class CompareCommand extends Scenario {
 
     @Option(
             names = "--full",
-            description = "All sizes, systems and cases, encrypted and not, at both MTUs; takes more than an hour.")
+            description = "All sizes, systems and cases, encrypted and not, at both MTUs; takes hours.")
     private boolean isFull;
 
     @Option(names = "--sizes", split = ",", description = "Bytes of a message; by default 64,1024,16384.")
@@ -52,13 +52,13 @@ public final class CompareCommand extends Scenario {
     @Option(names = "--mtu", split = ",", defaultValue = "1500,9000", description = "By default ${DEFAULT-VALUE}.")
     private List<Integer> mtus;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Of all cases; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            defaultValue = "10",
+            description = "Pairs of turns for each case and peer; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "1.5",
-            description = "That throughput is measured in a run; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", defaultValue = "0.5", description = "Of load in a turn; by default ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
@@ -67,7 +67,7 @@ public final class CompareCommand extends Scenario {
             description = "Some of totemic (its application a listener on a thread of its own), totemic-actor,"
                     + " totemic-loop (a listener on the ring loop), totemic-cpg (a C program),"
                     + " corosync-knet, corosync-udpu, jgroups-tcp, jgroups-udp; by default"
-                    + " totemic, both of Corosync, and jgroups-tcp.")
+                    + " totemic, both of Corosync, and jgroups-tcp. The first is compared with each other one.")
     private List<String> systems;
 
     @Option(

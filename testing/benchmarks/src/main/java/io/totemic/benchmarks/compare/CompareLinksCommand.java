@@ -4,6 +4,11 @@
  */
 package io.totemic.benchmarks.compare;
 
+import io.totemic.benchmarks.harness.Median;
+import io.totemic.benchmarks.turns.Figure;
+import io.totemic.benchmarks.turns.Samples;
+import io.totemic.benchmarks.turns.Side;
+import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -14,7 +19,6 @@ import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.harness.Traffic;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -39,6 +43,8 @@ public final class CompareLinksCommand extends Scenario {
 
     private static final int FLAPS = 3;
     private static final int WARM_UP_RUNS = 5;
+    private static final double WARM_UP_S = 40;
+    private static final double PASSIVE_RATIO_MIN = 0.95;
 
     /** knet multiplies its timeout for ten seconds after a failure. */
     private static final long KNET_REST_S = 5;
@@ -57,8 +63,8 @@ public final class CompareLinksCommand extends Scenario {
 
     @Option(
             names = "--pairs",
-            defaultValue = "20",
-            description = "Pairs of runs for the throughput; by default ${DEFAULT-VALUE}.")
+            defaultValue = "40",
+            description = "Pairs of turns for the throughput; by default ${DEFAULT-VALUE}.")
     private int pairs;
 
     @Option(names = "--totem", description = "A further line for section totem; may be repeated.")
@@ -173,38 +179,28 @@ public final class CompareLinksCommand extends Scenario {
     private void compareThroughput(final String mode) throws InterruptedException {
         try (RingUnderTest one = ring(Contender.TOTEMIC, mode, 1);
                 RingUnderTest two = ring(Contender.TOTEMIC, mode, 2)) {
-            final DoubleSummaryStatistics ofOne = new DoubleSummaryStatistics();
-            final DoubleSummaryStatistics ofTwo = new DoubleSummaryStatistics();
-            for (int pair = -3 * WARM_UP_RUNS; pair < pairs; pair++) {
-                final double first = messagesPerSecond(one);
-                final double second = messagesPerSecond(two);
-                if (pair >= 0) {
-                    ofOne.accept(first);
-                    ofTwo.accept(second);
-                }
-            }
-            for (final DoubleSummaryStatistics each : List.of(ofOne, ofTwo)) {
-                report().row(
-                                "%s: %.0f messages/s of 1 kB (%.0f to %.0f), load %s",
-                                each == ofOne ? "one link" : "two links, " + mode,
-                                each.getAverage(),
-                                each.getMin(),
-                                each.getMax(),
-                                ProcessFigures.load());
-            }
+            final Turns turns = new Turns(pairs, Turns.SECONDS, WARM_UP_S, report());
+            final Samples<Double> samples = turns.take(mode, List.of(flood("two links", two), flood("one link", one)));
+            final Figure<Double> rate = Figure.rate(Double::doubleValue);
+            report().figure(
+                            "%s: %s messages/s of 1 kB with two links, and %s with one",
+                            mode, Median.of(samples.of(0), rate.value()), Median.of(samples.of(1), rate.value()));
+            final String what = mode + ", throughput of two links relative to one";
             if (mode.equals("passive")) {
-                report().claim(ofTwo.getAverage() >= 0.95 * ofOne.getAverage(), "a passive link costs at most 5 %%");
+                turns.claimAtLeast(PASSIVE_RATIO_MIN, samples.ratios(rate), what);
+            } else {
+                report().figure("%s: %s", what, samples.ratios(rate));
             }
         }
     }
 
-    private static double messagesPerSecond(final RingUnderTest ring) throws InterruptedException {
-        ring.beginRun();
-        ring.members().forEach(member -> member.send("WRITE 1000"));
-        final RingUnderTest.Counted from = ring.count().get(0);
-        TimeUnit.SECONDS.sleep(1);
-        final RingUnderTest.Counted to = ring.count().get(0);
-        requireDelivered(ring, ring.stop(ring.members()));
-        return (to.messages() - from.messages()) * 1e9 / (to.atNs() - from.atNs());
+    private static Side<Double> flood(final String name, final RingUnderTest ring) {
+        final MeasuredCase flood = new MeasuredCase(MeasuredCase.Kind.THROUGHPUT, 1000, SETTING.nodes());
+        return new Side<>(name, ring.daemons(), seconds -> {
+            final RunResult result = new Measurement(ring, seconds, false).run(flood);
+            ScenarioFailure.unless(
+                    result.isOneOrder(), name + ": a message is missing or out of order; " + result.note());
+            return result.messagesPerSecond();
+        });
     }
 }

@@ -171,7 +171,9 @@ public final class CompareManyCommand extends Scenario {
             ring.stop(List.of(sender));
             ring.hosts().setCut(0, victim, Namespaces.Cut.SILENT, false);
         }
-        report().figure("%s: a cut host stops delivery for %s ms", ring.contender().label(), gapsMs);
+        report().figure(
+                        "%s: a cut host stops delivery for %s ms",
+                        ring.contender().label(), gapsMs);
         return gapsMs;
     }
 }

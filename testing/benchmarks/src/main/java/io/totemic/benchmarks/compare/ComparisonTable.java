@@ -6,6 +6,8 @@ package io.totemic.benchmarks.compare;
 
 import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.harness.Table;
+import io.totemic.benchmarks.turns.Figure;
+import io.totemic.systemtests.harness.Ratios;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Medians of all rounds, by case and system. */
+/** Medians of all rounds, by case and system, and the ratios of the first system to each other one. */
 final class ComparisonTable {
 
     private final List<RunResult> results;
@@ -57,6 +59,9 @@ final class ComparisonTable {
             add(text, setting + ": p50 in us from the call of send", here.and(isLatency), runs -> Median.of(
                             runs, run -> run.sent().p50())
                     .toString());
+            addRatios(text, setting + ": messages/s", here.and(isLatency.negate()), GroupEntrant.THOUSANDS);
+            addRatios(text, setting + ": p50", here.and(isLatency), GroupEntrant.P50_MS);
+            addRatios(text, setting + ": p99", here.and(isLatency), GroupEntrant.P99_MS);
         }
         for (final RunResult result : results) {
             if (!result.isOneOrder()) {
@@ -68,6 +73,42 @@ final class ComparisonTable {
             }
         }
         return text.toString();
+    }
+
+    private void addRatios(
+            final StringBuilder text,
+            final String title,
+            final Predicate<RunResult> which,
+            final Figure<RunResult> figure) {
+        final List<RunResult> paired = results.stream()
+                .filter(which)
+                .filter(run -> run.rival() != null)
+                .toList();
+        if (!paired.isEmpty()) {
+            final String first = paired.get(0).system();
+            add(
+                    text,
+                    title + ", ratio of the pairs; above 1 favours " + first,
+                    which.and(run -> first.equals(run.rival())),
+                    runs -> ratios(runs, paired, figure));
+        }
+    }
+
+    private static String ratios(
+            final List<RunResult> ofPeer, final List<RunResult> all, final Figure<RunResult> figure) {
+        final double[] ratios = ofPeer.stream()
+                .flatMapToDouble(theirs -> all.stream()
+                        .filter(ours -> arePair(ours, theirs))
+                        .mapToDouble(ours -> figure.ratio(ours, theirs)))
+                .toArray();
+        return ratios.length == 0 ? "-" : Ratios.of(ratios).toString();
+    }
+
+    private static boolean arePair(final RunResult one, final RunResult other) {
+        return one.round() == other.round()
+                && one.system().equals(other.rival())
+                && other.system().equals(one.rival())
+                && one.planned().measured().equals(other.planned().measured());
     }
 
     private void add(

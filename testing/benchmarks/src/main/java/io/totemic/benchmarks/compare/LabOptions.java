@@ -37,7 +37,7 @@ final class LabOptions {
     @Option(
             names = "--results",
             description =
-                    "Append each finished run to this file as a line of JSON, and do not repeat those that are in it.")
+                    "Append the runs of each finished case to this file as JSON, and skip the rounds that are in it.")
     private Path results;
 
     @Option(names = "--output", description = "Write the table and all results as JSON to this directory.")
@@ -45,8 +45,8 @@ final class LabOptions {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "16",
-            description = "Most seconds of load on a ring of JVMs before its turn; by default ${DEFAULT-VALUE}.")
+            defaultValue = "40",
+            description = "Most seconds of load on JVMs before each case; by default ${DEFAULT-VALUE}.")
     private double warmUpSeconds;
 
     @Option(names = "--keep", description = "Keep the directories with configurations and logs.")

@@ -5,6 +5,7 @@
 package io.totemic.benchmarks.compare;
 
 import io.totemic.benchmarks.harness.Figures;
+import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Scenario;
 import java.util.List;
@@ -30,7 +31,10 @@ public final class LatencyCommand extends Scenario {
     @Option(names = "--mtu", defaultValue = "1500", description = "MTU of the links; by default ${DEFAULT-VALUE}.")
     private int mtu;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "Of all cases; by default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            defaultValue = "10",
+            description = "Pairs of turns for each case and peer; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Override
@@ -43,7 +47,7 @@ public final class LatencyCommand extends Scenario {
         Namespaces.requirePossible();
         final Figures figures = Figures.begin();
         final List<RunResult> results = new Comparison(
-                        lab, new Contender.Lines(lab.totemLines(), List.of()), 1, report())
+                        lab, new Contender.Lines(lab.totemLines(), List.of()), Turns.SECONDS, report())
                 .run(Comparison.plan(
                         List.of(new Setting(isEncrypted, mtu, LabOptions.NODES)),
                         rounds,

@@ -42,7 +42,7 @@ record MeasuredCase(Kind kind, int bytes, int parameter) {
             return this != THROUGHPUT;
         }
 
-        /** How long it is probed. */
+        /** How long it is probed at most. */
         int probeSeconds() {
             return probeSeconds;
         }

@@ -20,7 +20,7 @@ import org.HdrHistogram.Histogram;
  * Makes runs on a ring.
  *
  * @param ring that is measured
- * @param seconds that throughput is measured
+ * @param seconds that a run is measured
  * @param isWatchingToken whether the rotation is measured too
  */
 record Measurement(RingUnderTest ring, double seconds, boolean isWatchingToken) {
@@ -28,13 +28,13 @@ record Measurement(RingUnderTest ring, double seconds, boolean isWatchingToken) 
     private static final int FLOOD_BYTES = 1024;
 
     /** Until writers run at their pace, before anything is counted. */
-    private static final long SETTLE_MS = 400;
+    private static final long SETTLE_MS = 100;
 
     private static final long DRAIN_LIMIT_S = 10;
     private static final int SMALL_RING_NODES = 3;
     private static final long POLL_MS = 20;
 
-    /** A run that is not kept. */
+    /** A run that belongs to no round yet. */
     RunResult run(final MeasuredCase measured) throws InterruptedException {
         return run(new Planned(ring.setting(), 0, measured, ring.contender()));
     }
@@ -59,8 +59,9 @@ record Measurement(RingUnderTest ring, double seconds, boolean isWatchingToken) 
         if (probers.isEmpty()) {
             TimeUnit.MILLISECONDS.sleep((long) (seconds * 1e3));
         } else {
+            final double probeS = Math.min(measured.kind().probeSeconds(), seconds);
             final String probe = "PROBE " + measured.bytes() + " " + measured.intervalMicros() + " "
-                    + Math.min(measured.kind().probeSeconds(), (int) Math.ceil(seconds));
+                    + (int) Math.ceil(probeS) + " " + (int) Math.ceil(probeS * 1e3);
             lost = ring.probe(probers, probe, fromSent, fromDue);
         }
         final List<Counted> after = ring.count();
@@ -85,6 +86,7 @@ record Measurement(RingUnderTest ring, double seconds, boolean isWatchingToken) 
                 measured.bytes(),
                 measured.parameter(),
                 planned.round(),
+                null,
                 rates.stream().mapToDouble(rate -> rate).average().orElse(0),
                 rates,
                 cpu,

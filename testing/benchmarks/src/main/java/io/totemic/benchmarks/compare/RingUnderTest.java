@@ -98,10 +98,6 @@ final class RingUnderTest implements AutoCloseable {
         return contender;
     }
 
-    void setFrozen(final boolean isFrozen) throws InterruptedException {
-        cluster.setFrozen(isFrozen);
-    }
-
     /** The process ids of the nodes, without those of their C clients. */
     List<Long> daemons() {
         return pids.stream().map(all -> all.get(0)).toList();

@@ -20,6 +20,7 @@ import org.HdrHistogram.Histogram;
  * @param bytes of a message
  * @param parameter see {@link MeasuredCase}
  * @param round from 1 on
+ * @param rival label of the contender that had the other turn of the pair; null if there was none
  * @param messagesPerSecond delivered to the application of a node, mean of the nodes
  * @param messagesPerSecondOfNodes the same for each node of the ring
  * @param cpuPercentOfNodes of one core, daemon and client together
@@ -41,6 +42,7 @@ record RunResult(
         int bytes,
         int parameter,
         int round,
+        String rival,
         double messagesPerSecond,
         List<Double> messagesPerSecondOfNodes,
         List<Double> cpuPercentOfNodes,
@@ -77,6 +79,31 @@ record RunResult(
 
     /** A measurement that is to be made; equal to another one if it need not be made again. */
     record Planned(Setting setting, int round, MeasuredCase measured, Contender contender) {}
+
+    /** The same result as a turn of this round, against this rival. */
+    RunResult inRound(final int number, final String against) {
+        return new RunResult(
+                system,
+                encrypted,
+                mtuBytes,
+                kind,
+                bytes,
+                parameter,
+                number,
+                against,
+                messagesPerSecond,
+                messagesPerSecondOfNodes,
+                cpuPercentOfNodes,
+                restCpuPercent,
+                samples,
+                lost,
+                due,
+                sent,
+                isOneOrder,
+                rotation,
+                load,
+                note);
+    }
 
     /** The measurement that this is the result of. */
     @JsonIgnore

@@ -23,8 +23,8 @@
  * </ul>
  *
  * <p>Latency is self-delivery. Where sends are scheduled it runs from when the send was due, and includes what the
- * sender's thread woke up too late; beside it stands the latency from the call of send. JVMs are loaded for at
- * least 16 s before.
+ * sender's thread woke up too late; beside it stands the latency from the call of send. JVMs are warmed up
+ * before each case.
  *
  * <p>With {@code bench scale --against} one ring runs at a time, since a token that is never held takes the
  * processor from all else. Totemic's rotation is the time between two tokens that node 1 sends. Corosync's is a

@@ -6,11 +6,12 @@ package io.totemic.benchmarks.maps;
 
 import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.harness.Table;
+import io.totemic.benchmarks.turns.Entrants;
+import io.totemic.benchmarks.turns.Figure;
 import io.totemic.benchmarks.turns.Samples;
-import io.totemic.benchmarks.turns.Timing;
+import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
-import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +26,13 @@ import picocli.CommandLine.Option;
 public final class CompareMapsCommand extends Scenario {
 
     private static final List<String> SYSTEMS = List.of("totemic", "raft");
+    private static final int PORTS_APART = 20;
 
     @Option(
             names = "--systems",
             split = ",",
             defaultValue = "totemic,raft",
-            description = "By default ${DEFAULT-VALUE}.")
+            description = "By default ${DEFAULT-VALUE}; totemic,totemic compares this build with itself.")
     private List<String> systems;
 
     @Option(
@@ -54,28 +56,26 @@ public final class CompareMapsCommand extends Scenario {
             description = "Clients on all nodes together; by default ${DEFAULT-VALUE}.")
     private List<Integer> clients;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "0.6",
-            description = "How long each is measured; by default ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", defaultValue = "0.5", description = "Of load in a turn; by default ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(
             names = "--warm-up",
             defaultValue = "40",
-            description = "Most seconds of load before a turn; by default ${DEFAULT-VALUE}.")
+            description = "Most seconds of load on JVMs before each case; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 
     @Option(
             names = "--rounds",
-            defaultValue = "3",
-            description = "How often each is measured; by default ${DEFAULT-VALUE}.")
+            defaultValue = "10",
+            description = "Pairs of turns for each case and peer; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
     @Option(
             names = "--port",
             defaultValue = "5605",
-            description = "UDP and TCP port of all nodes; by default ${DEFAULT-VALUE}.")
+            description =
+                    "UDP and TCP port of the first system, and 20 more for the next; by default ${DEFAULT-VALUE}.")
     private int port;
 
     @Option(names = "--nodes", defaultValue = "3", description = "Of each system; by default ${DEFAULT-VALUE}.")
@@ -106,7 +106,7 @@ public final class CompareMapsCommand extends Scenario {
         ScenarioFailure.unless(
                 clients.stream().allMatch(count -> count >= 1 && count <= Registers.KEYS),
                 "--clients is " + clients + ", each must be 1.." + Registers.KEYS);
-        ScenarioFailure.unless(rounds > 0 && seconds > 0, "--rounds and --seconds must be above 0");
+        final Turns turns = new Turns(rounds, seconds, warmUpS, report());
         ScenarioFailure.unless(nodes > 1, "--nodes must be at least 2");
         final List<Load> loads = new ArrayList<>();
         for (final Workload workload : workloads) {
@@ -114,40 +114,50 @@ public final class CompareMapsCommand extends Scenario {
                 clients.forEach(count -> loads.add(new Load(workload, placement, count)));
             }
         }
-        final var plan = new MapEntrant.Plan(Optional.empty(), nodes, loads, new Timing(warmUpS, seconds), report());
-
-        final List<MapEntrant> entrants = systems.stream()
-                .map(system -> new MapEntrant(
-                        system, plan, hosts -> new MapCluster(hosts, nodes, system, argumentsOf(system), isKept)))
-                .toList();
-        print(loads, Samples.take(entrants, rounds, Writer.nullWriter(), report()));
+        final var plan = new MapEntrant.Plan(Optional.empty(), nodes, report());
+        final Table table = new Table().row(head());
+        try (Entrants entrants = new Entrants()) {
+            final List<MapEntrant> all = new ArrayList<>();
+            for (final String system : systems) {
+                final List<String> arguments = argumentsOf(system, port + PORTS_APART * all.size());
+                all.add(entrants.start(new MapEntrant(
+                        system, plan, hosts -> new MapCluster(hosts, nodes, system, arguments, isKept))));
+            }
+            for (final Load load : loads) {
+                final var sides = all.stream().map(each -> each.side(load)).toList();
+                table.row(row(load, turns.take(load.toString(), sides)));
+            }
+        }
+        System.out.println("\n" + table);
     }
 
-    private List<String> argumentsOf(final String system) {
-        final List<String> arguments = new ArrayList<>(List.of("--port=" + port, "--durable=" + isDurable));
+    private List<String> argumentsOf(final String system, final int ownPort) {
+        final List<String> arguments = new ArrayList<>(List.of("--port=" + ownPort, "--durable=" + isDurable));
         if (system.equals("totemic")) {
             mapOptions.forEach(option -> arguments.add("--" + option));
         }
         return arguments;
     }
 
-    private void print(final List<Load> loads, final Samples samples) {
+    private List<String> head() {
         final List<String> head = new ArrayList<>(List.of("calls, clients"));
         systems.forEach(system -> head.addAll(List.of(system + " calls/s", "p50 us", "p99 us")));
-        final Table table = new Table().row(head);
-        for (final Load load : loads) {
-            final List<String> row = new ArrayList<>(List.of(load.toString()));
-            for (final String system : systems) {
-                final Median thousands = samples.of(system, load.toString());
-                row.add(new Median(1e3 * thousands.middle(), 1e3 * thousands.least(), 1e3 * thousands.greatest())
-                        .toString());
-                for (final String latency : List.of(MapEntrant.P50_US, MapEntrant.P99_US)) {
-                    row.add(String.valueOf(
-                            Math.round(samples.of(system, load + latency).middle())));
-                }
-            }
-            table.row(row);
+        systems.stream().skip(1).forEach(peer -> head.add("calls/s, " + systems.get(0) + " / " + peer));
+        return head;
+    }
+
+    private List<String> row(final Load load, final Samples<MapEntrant.Result> samples) {
+        final Figure<MapEntrant.Result> rate = Figure.rate(MapEntrant.Result::perSecond);
+        final List<String> row = new ArrayList<>(List.of(load.toString()));
+        for (int side = 0; side < systems.size(); side++) {
+            final List<MapEntrant.Result> results = samples.of(side);
+            row.add(Median.of(results, rate.value()).toString());
+            row.add(String.valueOf(
+                    Math.round(Median.of(results, MapEntrant.Result::p50Micros).middle())));
+            row.add(String.valueOf(
+                    Math.round(Median.of(results, MapEntrant.Result::p99Micros).middle())));
         }
-        System.out.println("\n" + table);
+        samples.pairs().forEach(pairs -> row.add(pairs.ratios(rate).toString()));
+        return row;
     }
 }

@@ -4,7 +4,7 @@
  */
 package io.totemic.benchmarks.maps;
 
-import io.totemic.benchmarks.turns.Timing;
+import io.totemic.benchmarks.turns.WarmUp;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ProcessFigures;
@@ -22,7 +22,7 @@ public final class MapRestartCommand extends Scenario {
 
     private static final int NODES = 3;
     private static final long MEASURED_MS = 10_000;
-    private static final Timing WARM_UP = new Timing(90, 2);
+    private static final double WARM_UP_S = 90;
 
     @Option(
             names = "--placement",
@@ -83,7 +83,7 @@ public final class MapRestartCommand extends Scenario {
     private static double warmRate(final MapCluster cluster, final Load load) throws InterruptedException {
         final List<Long> pids =
                 cluster.processes().stream().map(NodeProcess::pid).toList();
-        WARM_UP.warmUp(pids, () -> cluster.measure(load, (long) (WARM_UP.seconds() * 1e3)));
+        WarmUp.run(pids, WARM_UP_S, () -> cluster.measure(load, 2_000));
         return cluster.measure(load, MEASURED_MS).perSecond();
     }
 

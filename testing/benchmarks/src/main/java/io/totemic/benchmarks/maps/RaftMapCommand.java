@@ -45,8 +45,8 @@ public final class RaftMapCommand implements Callable<Integer> {
     private static final long POLL_MS = 10;
     private static final long RETRANSMIT_MS = 500;
 
-    /** Longer than the turns of the other systems. */
-    private static final long FROZEN_MS = 600_000;
+    /** No member fails in a comparison, so none is to be suspected. */
+    private static final long SUSPECT_MS = 600_000;
 
     @Mixin
     private MemberOptions options;
@@ -79,7 +79,7 @@ public final class RaftMapCommand implements Callable<Integer> {
                 transport,
                 discovery,
                 new MERGE3(),
-                new FD_ALL3().setTimeout(FROZEN_MS),
+                new FD_ALL3().setTimeout(SUSPECT_MS),
                 new VERIFY_SUSPECT2(),
                 new NAKACK2().useMcastXmit(false).setXmitInterval(RETRANSMIT_MS),
                 new UNICAST3().setXmitInterval(RETRANSMIT_MS),

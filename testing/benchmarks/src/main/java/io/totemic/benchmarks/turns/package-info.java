@@ -1,2 +1,5 @@
-/** Measures systems in turn, each alone on the machine, and compares Totemic with the best setting of a peer. */
+/**
+ * Compares systems on a host whose speed varies. Start at {@code Turns}: it takes a {@code Side} for each system, and
+ * returns {@code Samples}, which a {@code RivalTable} shows.
+ */
 package io.totemic.benchmarks.turns;

@@ -53,7 +53,7 @@ static size_t probes, probe_limit;
 static sem_t probe_arrived;
 
 static int bytes;
-static int64_t interval_us, seconds;
+static int64_t interval_us, probe_ms;
 static int64_t sent;
 static volatile int ending;
 static pthread_t sender;
@@ -188,7 +188,7 @@ static void say_values(int64_t *values, size_t n) {
 }
 
 static void *probe(void *unused) {
-    int64_t begin_ns = now_ns(), end_ns = begin_ns + seconds * SECOND_NS, due_ns = begin_ns, tries = 0, arrived = 0;
+    int64_t begin_ns = now_ns(), end_ns = begin_ns + probe_ms * 1000000, due_ns = begin_ns, tries = 0, arrived = 0;
     (void)unused;
     /* Of this thread alone: by default a timer fires up to 50 us late, which is no latency of the daemon. */
     if (prctl(PR_SET_TIMERSLACK, 1)) fail("prctl", CS_ERR_LIBRARY);
@@ -249,6 +249,14 @@ static void tell_count(void) {
     say("COUNTED %" PRIu64 " %" PRId64 " %" PRIu64 " %" PRIu64, count_now, at_ns, hash_now, gaps_now);
 }
 
+/* Whether the line is a PROBE. Its milliseconds, if it has any, replace its seconds. */
+static int read_probe(const char *line) {
+    int64_t seconds;
+    int fields = sscanf(line, "PROBE %d %" SCNd64 " %" SCNd64 " %" SCNd64, &bytes, &interval_us, &seconds, &probe_ms);
+    if (fields == 3) probe_ms = 1000 * seconds;
+    return fields >= 3;
+}
+
 int main(void) {
     cpg_model_v1_data_t model = {.model = CPG_MODEL_V1, .cpg_deliver_fn = on_deliver, .cpg_confchg_fn = on_change};
     char line[256];
@@ -273,7 +281,7 @@ int main(void) {
     while (fgets(line, sizeof line, stdin)) {
         if (sscanf(line, "RUN %d", &number) == 1) begin_run(number);
         else if (sscanf(line, "WRITE %d", &bytes) == 1) start(flood);
-        else if (sscanf(line, "PROBE %d %" SCNd64 " %" SCNd64, &bytes, &interval_us, &seconds) == 3) start(probe);
+        else if (read_probe(line)) start(probe);
         else if (!strncmp(line, "STOP", 4)) {
             ending = 1;
             pthread_join(sender, NULL);

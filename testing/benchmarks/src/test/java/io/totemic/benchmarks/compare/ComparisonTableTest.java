@@ -6,6 +6,7 @@ package io.totemic.benchmarks.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +28,28 @@ final class ComparisonTableTest {
                         "crypto off, MTU 1500: messages/s delivered to each node's application",
                         "    64 B, 3 writers  200000 (100000 to 300000)          50000",
                         "    64 B, 3 writers  60/50/40       60/50/40");
+    }
+
+    @Test
+    void shouldTakeEachRatioFromTheTwoTurnsOfOnePair() {
+        final List<RunResult> results = new ArrayList<>();
+        addPair(results, 1, 100, Contender.COROSYNC_KNET, 50);
+        addPair(results, 1, 900, Contender.JGROUPS_TCP, 1000);
+        addPair(results, 2, 40, Contender.COROSYNC_KNET, 10);
+        addPair(results, 2, 70, Contender.JGROUPS_TCP, 100);
+
+        assertThat(new ComparisonTable(results).toString())
+                .contains("above 1 favours totemic", "3.00 (2.00 to 4.00, 2 pairs)  0.80 (0.70 to 0.90, 2 pairs)");
+    }
+
+    private static void addPair(
+            final List<RunResult> results,
+            final int round,
+            final double ours,
+            final Contender peer,
+            final double theirs) {
+        results.add(Results.throughput(Contender.TOTEMIC, PLAIN, 0, 64, ours).inRound(round, peer.label()));
+        results.add(Results.throughput(peer, PLAIN, 0, 64, theirs).inRound(round, "totemic"));
     }
 
     @Test

@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
  * <ul>
  *   <li>{@code RUN n}: forgets all before it; {@code RUNNING n}.
  *   <li>{@code WRITE bytes}: sends as fast as the system takes it, until {@code STOP}.
- *   <li>{@code PROBE bytes interval-µs seconds}: sends a message each interval, or each when the one before was
+ *   <li>{@code PROBE bytes interval-µs seconds [ms]}: sends a message each interval, or each when the one before was
  *       delivered if the interval is 0; then {@code PROBED lost from-sent from-due}, each of the last as
- *       {@code ns:count,...}.
+ *       {@code ns:count,...}. The milliseconds replace the seconds, which are all that a baseline of 0.5 reads.
  *   <li>{@code STOP}: ends either; {@code SENT n}.
  *   <li>{@code COUNT}: {@code COUNTED messages at-ns hash gaps}.
  *   <li>{@code QUIT}.
@@ -72,8 +72,8 @@ final class MemberLoop {
             case "PROBE" -> {
                 final int bytes = Integer.parseInt(words[1]);
                 final long intervalNs = Long.parseLong(words[2]) * MICRO_NS;
-                final long seconds = Long.parseLong(words[3]);
-                start(() -> probe(bytes, intervalNs, TimeUnit.SECONDS.toNanos(seconds)));
+                final long ms = words.length > 4 ? Long.parseLong(words[4]) : 1000 * Long.parseLong(words[3]);
+                start(() -> probe(bytes, intervalNs, TimeUnit.MILLISECONDS.toNanos(ms)));
             }
             case "STOP" -> {
                 isEnding = true;
