@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -47,6 +48,7 @@ final class Exploration {
     private final SplittableRandom random;
     private final LongSupplier nowNs;
     private final PrintWriter out;
+    private final Consumer<OpenSeed> onFailed;
     private final long beganNs;
     private final long lengthNs;
 
@@ -55,11 +57,13 @@ final class Exploration {
             final Duration length,
             final SplittableRandom random,
             final LongSupplier nowNs,
-            final PrintWriter out) {
+            final PrintWriter out,
+            final Consumer<OpenSeed> onFailed) {
         weights.forEach((subject, weight) -> accounts.put(subject, new Account(weight)));
         this.random = random;
         this.nowNs = nowNs;
         this.out = out;
+        this.onFailed = onFailed;
         beganNs = nowNs.getAsLong();
         lengthNs = length.toNanos();
     }
@@ -86,8 +90,12 @@ final class Exploration {
                         .sum();
     }
 
-    /** A failure is printed at once, so that it is not lost if the command is interrupted. */
-    synchronized void onEnded(final Trial trial, final List<String> violations) {
+    /**
+     * A failure is printed and passed on at once, so that it is not lost if the command is interrupted.
+     *
+     * @param isRepeatable whether a replay ends with the same violations
+     */
+    synchronized void onEnded(final Trial trial, final List<String> violations, final boolean isRepeatable) {
         if (!running.remove(trial)) {
             return;
         }
@@ -104,6 +112,8 @@ final class Exploration {
                     trial.seed,
                     text.substring(0, Math.min(text.length(), TEXT_MAX)),
                     trial.subject.replayCommand(trial.seed));
+            onFailed.accept(new OpenSeed(
+                    trial.subject.name(), trial.seed, isRepeatable ? OpenSeed.checkOf(text) : OpenSeed.UNSTEADY));
             out.flush();
         }
     }
@@ -112,7 +122,7 @@ final class Exploration {
     synchronized boolean giveUpAfter(final Duration longest) {
         for (final Trial trial : List.copyOf(running)) {
             if (nowNs.getAsLong() - trial.beganNs >= longest.toNanos()) {
-                onEnded(trial, List.of("Hang: the seed did not end in " + longest.toSeconds() + " s"));
+                onEnded(trial, List.of("Hang: the seed did not end in " + longest.toSeconds() + " s"), false);
             }
         }
         return !running.isEmpty();

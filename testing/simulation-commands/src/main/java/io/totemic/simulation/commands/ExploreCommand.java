@@ -8,7 +8,10 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Run fresh random seeds of all kinds of histories and all fault profiles, on all cores, for a given time.",
             "Each failure comes with the command that replays it. Exit status 1 if a seed has failed.",
+            "In a source tree, each failed seed is added to the list of open seeds.",
             "The report ends with the rare branches of the cores that no seed has reached."
         })
 final class ExploreCommand implements Callable<Integer> {
@@ -84,7 +88,12 @@ final class ExploreCommand implements Callable<Integer> {
         out.printf("Exploring %d kinds on %d threads for %d s%n", shares.size(), jobs, time.toSeconds());
         out.flush();
         final Exploration exploration = new Exploration(
-                shares, time, new SplittableRandom(new SecureRandom().nextLong()), System::nanoTime, out);
+                shares,
+                time,
+                new SplittableRandom(new SecureRandom().nextLong()),
+                System::nanoTime,
+                out,
+                failed -> remember(failed, out));
         for (int job = 0; job < jobs; job++) {
             final Thread thread = new Thread(() -> work(exploration), "exploration-" + job);
             // A seed that hangs must not keep the command from ending.
@@ -101,6 +110,18 @@ final class ExploreCommand implements Callable<Integer> {
         out.println();
         BranchReport.ofThisJvm().print(out);
         return exploration.hasFailures() ? ExitStatus.FAILED : ExitStatus.OK;
+    }
+
+    private static void remember(final OpenSeed failed, final PrintWriter out) {
+        final Path list = Path.of(System.getProperty("totemic.home", ".")).resolve(OpenSeed.LIST);
+        if (Files.exists(list)) {
+            try {
+                failed.appendTo(list);
+                out.println("  added to " + list);
+            } catch (final IOException refused) {
+                out.println("  add '" + failed + "' to the open seeds yourself: " + refused);
+            }
+        }
     }
 
     private static boolean isDone(final Exploration exploration) {
@@ -149,27 +170,17 @@ final class ExploreCommand implements Callable<Integer> {
     static void work(final Exploration exploration) {
         try (Subject.Bench bench = new Subject.Bench()) {
             for (Optional<Exploration.Trial> next = exploration.next(); next.isPresent(); next = exploration.next()) {
-                final List<String> violations = violationsOf(next.get(), bench);
-                exploration.onEnded(next.get(), violations.isEmpty() ? violations : confirmed(next.get(), violations));
+                final Exploration.Trial trial = next.get();
+                final List<String> violations = bench.violationsOf(trial.subject(), trial.seed());
+                if (violations.isEmpty() || trial.subject().replay(trial.seed()).equals(violations)) {
+                    exploration.onEnded(trial, violations, true);
+                } else {
+                    exploration.onEnded(
+                            trial,
+                            List.of(violations.get(0) + "\nA second run had another result, so the replay may pass."),
+                            false);
+                }
             }
-        }
-    }
-
-    /** Runs a failed seed again as its replay would, and says so if that has another result. */
-    private static List<String> confirmed(final Exploration.Trial trial, final List<String> violations) {
-        try (Subject.Bench fresh = new Subject.Bench()) {
-            return violationsOf(trial, fresh).equals(violations)
-                    ? violations
-                    : List.of(violations.get(0) + "\nA second run had another result, so the replay may pass.");
-        }
-    }
-
-    private static List<String> violationsOf(final Exploration.Trial trial, final Subject.Bench bench) {
-        try {
-            return trial.subject().run(bench, trial.seed());
-        } catch (final RuntimeException | Error thrown) {
-            bench.discard();
-            return List.of("Failure: " + thrown);
         }
     }
 }

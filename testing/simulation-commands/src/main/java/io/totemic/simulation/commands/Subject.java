@@ -32,10 +32,16 @@ interface Subject {
             return simulation;
         }
 
-        /** An exception has interrupted a run, which leaves its simulator unusable. */
-        void discard() {
-            histories = null;
-            simulation = null;
+        /** Runs a seed. An exception counts as a violation. */
+        List<String> violationsOf(final Subject subject, final long seed) {
+            try {
+                return subject.run(this, seed);
+            } catch (final RuntimeException | Error thrown) {
+                // An interrupted run leaves its simulator unusable.
+                histories = null;
+                simulation = null;
+                return List.of("Failure: " + thrown);
+            }
         }
 
         @Override
@@ -70,6 +76,13 @@ interface Subject {
 
     /** Runs this seed, and returns the violations. */
     List<String> run(Bench bench, long seed);
+
+    /** Runs this seed on new simulators, as its replay command would, and returns the violations. */
+    default List<String> replay(final long seed) {
+        try (Bench fresh = new Bench()) {
+            return fresh.violationsOf(this, seed);
+        }
+    }
 
     String replayCommand(long seed);
 

@@ -12,6 +12,7 @@ import io.totemic.simulation.schedule.FaultProfile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 final class ExploreCommandTest {
     private final StringWriter printed = new StringWriter();
+    private final List<OpenSeed> opened = new ArrayList<>();
     private long nowNs;
 
     /** Takes so many seconds for a seed, and returns these violations. */
@@ -66,7 +68,12 @@ final class ExploreCommandTest {
 
     private Exploration exploration(final Map<Subject, Integer> weights, final int seconds) {
         return new Exploration(
-                weights, Duration.ofSeconds(seconds), new SplittableRandom(1), () -> nowNs, new PrintWriter(printed));
+                weights,
+                Duration.ofSeconds(seconds),
+                new SplittableRandom(1),
+                () -> nowNs,
+                new PrintWriter(printed),
+                opened::add);
     }
 
     private int execute(final String... arguments) {
@@ -102,6 +109,8 @@ final class ExploreCommandTest {
         assertThat(printed.toString())
                 .contains("Durability: lost", "planted", "4 seeds, 4 failed")
                 .doesNotContain("A second run");
+        assertThat(opened).hasSize(4);
+        assertThat(wrong.seeds).allMatch(seed -> opened.contains(new OpenSeed("wrong", seed, "Durability")));
         for (final Scripted subject : List.of(wrong, broken)) {
             assertThat(subject.seeds).hasSize(2).allMatch(seed -> printed.toString()
                     .contains(subject.replayCommand(seed)));
@@ -118,6 +127,7 @@ final class ExploreCommandTest {
 
         assertThat(exploration.giveUpAfter(Duration.ofSeconds(5))).isFalse();
         assertThat(printed.toString()).contains("Hang", "replay endless " + seed);
+        assertThat(opened).containsExactly(new OpenSeed("endless", seed, OpenSeed.UNSTEADY));
     }
 
     @Test

@@ -1,0 +1,102 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.commands;
+
+import io.totemic.map.MapSettings;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.NodeSet;
+import io.totemic.simulation.kit.Seeds;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.BadPorts;
+import io.totemic.simulation.schedule.LinkConditions;
+import io.totemic.simulation.schedule.PortConditions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/**
+ * A fixed scenario: node 1 has a congested port, and what node 2 sends is 200 ms late. The three healthy nodes must
+ * stay together and serve. No fault is drawn, so the seed decides only the timing.
+ */
+final class TwoSickOfFive {
+
+    private static final NodeSet HEALTHY = SimulatedCluster.nodes(3, 4, 5);
+    private static final List<PortConditions> PORTS = List.of(
+            PortConditions.packetLimit(10_250, 9),
+            PortConditions.slow(72, 107 * 1024).filledTo(110));
+    private static final int SEEDS = 20;
+
+    /** The history {@code sick} allows 3 s for a late node, and twice as long for a congested one. */
+    private static final Duration GAP_MAX = Duration.ofSeconds(9);
+
+    private final SimulatedCluster cluster;
+    private final Set<String> violations;
+    private Duration written;
+
+    private TwoSickOfFive(final SimulatedCluster cluster, final Set<String> violations) {
+        this.cluster = cluster;
+        this.violations = violations;
+    }
+
+    /** Tries several seeds, so that a change in the timing of the product does not hide the fault. */
+    static List<String> violationsFrom(final long firstSeed) {
+        final Set<String> violations = new TreeSet<>();
+        Seeds.ofNodes(5)
+                .from(firstSeed)
+                .count(SEEDS)
+                .totem("token", "3000")
+                .totem("token_coefficient", "650")
+                .totem("totemic.silence", "900")
+                .totem("netmtu", BadPorts.LONG_FRAMES)
+                .check(cluster -> {
+                    // The kit runs the first seed twice, and compares the runs.
+                    if (violations.isEmpty() || cluster.seed() == firstSeed) {
+                        new TwoSickOfFive(cluster, violations).run();
+                    }
+                });
+        return List.copyOf(violations);
+    }
+
+    private void run() {
+        final var maps = cluster.openOnEach(node -> ReplicatedMap.open(
+                node, "m", MapSettings.of(String.class, String.class).durable()));
+        cluster.start().awaitOneRing().await(maps.on(3).put("k", ""), Duration.ofMinutes(1));
+        written = cluster.runFor(Duration.ofSeconds(7)).now();
+        repeat(Duration.ofMillis(400), () -> maps.on(3).put("k", "").thenRun(() -> written = cluster.now()));
+        repeat(Duration.ofSeconds(3), () -> maps.on(5).put("long", "x".repeat(100_000)));
+        cluster.every(Duration.ofMillis(100), this::check)
+                .congest(1, PORTS.get(Math.floorMod(cluster.seed(), PORTS.size())))
+                .degrade(
+                        SimulatedCluster.nodes(2),
+                        SimulatedCluster.nodes(1, 3, 4, 5),
+                        LinkConditions.CALM.delaying(200_000_000, 500_000))
+                .runFor(Duration.ofSeconds(25));
+    }
+
+    /** Makes the next call only when the last one is answered. */
+    private void repeat(final Duration interval, final Supplier<CompletionStage<?>> call) {
+        final AtomicReference<CompletionStage<?>> last = new AtomicReference<>(CompletableFuture.completedFuture(null));
+        cluster.every(interval, () -> {
+            if (last.get().toCompletableFuture().isDone()) {
+                last.set(call.get());
+            }
+        });
+    }
+
+    private void check() {
+        if (cluster.now().minus(written).compareTo(GAP_MAX) > 0) {
+            violations.add("Majority: no write for " + GAP_MAX + " with seed " + cluster.seed());
+        }
+        if (HEALTHY.asList().stream()
+                .anyMatch(node -> !HEALTHY.isSubsetOf(cluster.view(node.value()).members()))) {
+            violations.add("Majority: the healthy nodes have parted with seed " + cluster.seed());
+        }
+    }
+}
