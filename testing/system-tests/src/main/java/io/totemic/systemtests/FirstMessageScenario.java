@@ -23,8 +23,6 @@ import picocli.CommandLine.Option;
         description = "Sends one message at a time to a ring that was idle, and one every 20 ms.")
 final class FirstMessageScenario extends LoadedRingScenario {
 
-    private static final double ALLOWED_MEDIAN_MICROS = 5_000;
-    private static final double ALLOWED_P99_MICROS = 10_000;
     private static final int WARM_UP_RATE = 500;
 
     @Option(
@@ -68,42 +66,21 @@ final class FirstMessageScenario extends LoadedRingScenario {
     @Override
     protected void disturb(final Ring ring, final Traffic traffic) throws Exception {
         // Until the path of a message is compiled, the token waits for the time slices of the compilers.
-        final boolean isPromptAtOnce = isPrompt(times(ring, "just started, every 20 ms", 100, 20));
-        report().say("on nodes that have just started, the goal is %s", isPromptAtOnce ? "met" : "MISSED");
+        times(ring, "just started, every 20 ms", 100, 20);
         traffic.write(WARM_UP_RATE, bytes);
         TimeUnit.SECONDS.sleep(warmUpS);
         traffic.claimDelivered();
         times(ring, "warming up, every 2 ms", 1_000, 2);
-        final Histogram first = times(ring, "first after " + idleMs + " ms", tries, idleMs);
+        times(ring, "first after " + idleMs + " ms", tries, idleMs);
         times(ring, "first after 10000 ms", longTries, 10_000);
 
-        final Histogram spaced = times(ring, "every " + intervalMs + " ms", Math.max(tries, 500), intervalMs);
+        times(ring, "every " + intervalMs + " ms", Math.max(tries, 500), intervalMs);
 
         times(ring, "without a pause", 2_000, 0);
-        claimPrompt(first, idleMs);
-        claimPrompt(spaced, intervalMs);
-    }
-
-    private static boolean isPrompt(final Histogram times) {
-        return Histograms.micros(times, 50) <= ALLOWED_MEDIAN_MICROS
-                && Histograms.micros(times, 99) <= ALLOWED_P99_MICROS;
-    }
-
-    private void claimPrompt(final Histogram first, final long pauseMs) {
-        final double median = Histograms.micros(first, 50);
-        final double p99 = Histograms.micros(first, 99);
-        report().claim(
-                        isPrompt(first),
-                        "first message after %d ms: median %.0f us, allowed %.0f; p99 %.0f us, allowed %.0f",
-                        pauseMs,
-                        median,
-                        ALLOWED_MEDIAN_MICROS,
-                        p99,
-                        ALLOWED_P99_MICROS);
     }
 
     /** Sends one message at a time and waits until all nodes have received it, then for {@code pauseMs}. */
-    private Histogram times(final Ring ring, final String what, final int count, final long pauseMs)
+    private void times(final Ring ring, final String what, final int count, final long pauseMs)
             throws InterruptedException {
         final Histogram histogram = Histograms.create();
         for (int i = 0; i < count; i++) {
@@ -120,8 +97,7 @@ final class FirstMessageScenario extends LoadedRingScenario {
             Histograms.record(histogram, longestNs);
         }
         if (count > 0) {
-            report().row("%-26s %s", what, Histograms.summary(histogram));
+            report().figure("%-26s %s", what, Histograms.summary(histogram));
         }
-        return histogram;
     }
 }

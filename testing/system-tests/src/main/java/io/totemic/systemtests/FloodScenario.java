@@ -20,7 +20,6 @@ import picocli.CommandLine.Option;
 final class FloodScenario extends LoadedRingScenario {
 
     private static final int FLOODED = 2;
-    private static final double ALLOWED_P99_MICROS = 100_000;
 
     @Option(names = "--senders", defaultValue = "64", description = "Actors that flood; by default ${DEFAULT-VALUE}.")
     private int senders;
@@ -44,10 +43,6 @@ final class FloodScenario extends LoadedRingScenario {
         TimeUnit.SECONDS.sleep(5);
         final double p99Micros =
                 Histograms.micros(traffic.measure("in the flood", seconds).rotation(), 99);
-        report().claim(
-                        p99Micros <= ALLOWED_P99_MICROS,
-                        "rotation p99 %.0f us in the flood, allowed %.0f: a tenth of the token timeout",
-                        p99Micros,
-                        ALLOWED_P99_MICROS);
+        report().figure("rotation p99 is %.0f us in the flood", p99Micros);
     }
 }

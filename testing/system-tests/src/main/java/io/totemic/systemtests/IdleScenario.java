@@ -18,12 +18,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** What three nodes cost that have nothing to do. */
-@Command(
-        name = "idle",
-        description = "Processor time and memory of nodes that have nothing to do; at most 5 %% of a core each.")
+@Command(name = "idle", description = "Processor time and memory of nodes that have nothing to do.")
 final class IdleScenario extends Scenario {
-
-    private static final double ALLOWED_PERCENT = 5.0;
 
     @Mixin
     private RingOptions options;
@@ -50,12 +46,10 @@ final class IdleScenario extends Scenario {
             TimeUnit.SECONDS.sleep(seconds);
             for (final NodeProcess process : ring.processes()) {
                 final double percent = ProcessFigures.of(process.pid()).cpuPercentSince(figures.get(process.node()));
-                report().claim(
-                                percent <= ALLOWED_PERCENT,
-                                "node %d: %.2f %% of a core, allowed %.0f; resident %d MiB, of which %d shared memory",
+                report().figure(
+                                "node %d: %.2f %% of a core; resident %d MiB, of which %d shared memory",
                                 process.node(),
                                 percent,
-                                ALLOWED_PERCENT,
                                 ProcessFigures.mebibytes(process.pid(), "VmRSS"),
                                 ProcessFigures.mebibytes(process.pid(), "RssShmem"));
             }

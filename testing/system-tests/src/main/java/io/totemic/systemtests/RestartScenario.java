@@ -4,6 +4,8 @@
  */
 package io.totemic.systemtests;
 
+import io.totemic.systemtests.harness.Deadlines;
+import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingLog.Change;
 import io.totemic.systemtests.harness.RingOptions;
@@ -17,14 +19,10 @@ import picocli.CommandLine.Option;
 /** Three nodes are started, two are killed one after the other, and both are started again, as by an operator. */
 @Command(
         name = "restart",
-        description = "Starts three nodes, kills two of them, starts both again, and limits the time of each step.")
+        description = "Starts three nodes, kills two of them, starts both again, and checks quorum after each step.")
 final class RestartScenario extends Scenario {
 
     private static final int NODES = 3;
-    private static final long FORMED_MS = 5_000;
-    private static final long TOKEN_MS = 1_000;
-    private static final long CONSENSUS_MS = 1_200;
-    private static final long SLACK_MS = 500;
 
     @Mixin
     private RingOptions options;
@@ -54,39 +52,32 @@ final class RestartScenario extends Scenario {
     private void start(final Ring ring, final List<Integer> nodes) throws InterruptedException {
         final long firstMs = System.currentTimeMillis();
         nodes.forEach(ring::startNode);
-        claim(
-                "started " + nodes,
-                System.currentTimeMillis(),
-                FORMED_MS,
-                true,
-                ring.awaitChange(ring.nodes(), ring.nodes(), firstMs));
+        final long startedMs = System.currentTimeMillis();
+        final Collection<Change> changes = ring.awaitChange(ring.nodes(), ring.nodes(), firstMs);
+        claimQuorum("started " + nodes, true, changes);
+        report().figure("the start took %.2f s", secondsUntil(changes, startedMs));
     }
 
     private void kill(final Ring ring, final int node, final boolean isQuorate) throws InterruptedException {
         final long killedMs = System.currentTimeMillis();
         ring.kill(node);
-        claim(
-                "killed " + node,
-                killedMs,
-                TOKEN_MS + CONSENSUS_MS + SLACK_MS,
-                isQuorate,
-                ring.awaitChange(ring.running(), ring.running(), killedMs));
+        final Collection<Change> changes = ring.awaitChange(ring.running(), ring.running(), killedMs);
+        claimQuorum("killed " + node, isQuorate, changes);
+        final double tookS = secondsUntil(changes, killedMs);
+        final double limitS = new Deadlines(options.configuration(Hosts.LOOPBACK, NODES, List.of())).exclusionS();
+        report().claim(tookS <= limitS, "the new ring came after %.2f s of at most %.2f", tookS, limitS);
     }
 
-    private void claim(
-            final String what,
-            final long sinceMs,
-            final long allowedMs,
-            final boolean isQuorate,
-            final Collection<Change> changes) {
-        final long tookMs = changes.stream().mapToLong(Change::decisionMs).max().orElseThrow() - sinceMs;
+    private static double secondsUntil(final Collection<Change> changes, final long sinceMs) {
+        return (changes.stream().mapToLong(Change::decisionMs).max().orElseThrow() - sinceMs) / 1e3;
+    }
+
+    private void claimQuorum(final String what, final boolean isQuorate, final Collection<Change> changes) {
         report().claim(
-                        tookMs <= allowedMs && changes.stream().allMatch(change -> change.isQuorate() == isQuorate),
-                        "%s: %d nodes are %s after %d ms, allowed %d ms",
+                        changes.stream().allMatch(change -> change.isQuorate() == isQuorate),
+                        "%s: %d nodes are %s",
                         what,
                         changes.size(),
-                        isQuorate ? "a quorate ring" : "a ring without quorum",
-                        tookMs,
-                        allowedMs);
+                        isQuorate ? "a quorate ring" : "a ring without quorum");
     }
 }

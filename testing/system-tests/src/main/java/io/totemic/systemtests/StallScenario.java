@@ -6,6 +6,7 @@ package io.totemic.systemtests;
 
 import io.totemic.systemtests.harness.LoadedRingScenario;
 import io.totemic.systemtests.harness.NodeProcess;
+import io.totemic.systemtests.harness.Ratios;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.harness.Traffic;
@@ -30,7 +31,7 @@ final class StallScenario extends LoadedRingScenario {
     @Option(
             names = "--every",
             defaultValue = "2000",
-            description = "From stop to stop in ms; by default ${DEFAULT-VALUE}.")
+            description = "Length of a turn in ms. Every second turn begins with a stop; by default ${DEFAULT-VALUE}.")
     private long everyMs;
 
     @Option(
@@ -54,35 +55,35 @@ final class StallScenario extends LoadedRingScenario {
                 pauseMs >= 1 && everyMs > pauseMs && seconds >= 1 && stopped >= 1 && stopped <= NODES,
                 "--pause must be at least 1 and below --every, --node from 1 to " + NODES);
         return "Stall: " + NODES + " members send " + bytes + " bytes as fast as they are delivered, node " + stopped
-                + " is stopped for " + pauseMs + " ms every " + everyMs + " ms, token: 1000";
+                + " is stopped for " + pauseMs + " ms every " + 2 * everyMs + " ms, token: 1000";
     }
 
     @Override
     protected void disturb(final Ring ring, final Traffic traffic) throws Exception {
         traffic.write(Traffic.SATURATING, bytes);
         TimeUnit.SECONDS.sleep(warmUp);
-        final double before =
-                traffic.measure("undisturbed before", seconds / 6.0).meanPerSecond();
-        final double disturbed = traffic.measure("with stops", () -> stopAgainAndAgain(ring.process(stopped)))
-                .meanPerSecond();
-        // The larger of both: a ring that was still warming up must not make the claim easy.
-        final double undisturbed = Math.max(
-                before, traffic.measure("undisturbed after", seconds / 6.0).meanPerSecond());
-        final double share = disturbed / undisturbed * everyMs / (everyMs - pauseMs);
+        // A turn is longer than usual, because it must hold a stop and the recovery from it.
+        final double periodS = everyMs / 1e3;
+        final double[] shares = new double[(int) Math.ceil(seconds / periodS / 2)];
+        for (int pair = 0; pair < shares.length; pair++) {
+            final double undisturbed = traffic.measure("undisturbed", periodS).meanPerSecond();
+            final double disturbed = traffic.measure("with a stop", () -> stopOnce(ring.process(stopped)))
+                    .meanPerSecond();
+            ScenarioFailure.unless(undisturbed > 0, "the ring has delivered nothing for " + everyMs + " ms");
+            shares[pair] = disturbed / undisturbed * everyMs / (everyMs - pauseMs);
+        }
+        final Ratios share = Ratios.of(shares);
         report().claim(
-                        share >= ALLOWED_SHARE,
-                        "between the stops %.0f %% of the undisturbed %.0f messages/s",
-                        100 * share,
-                        undisturbed);
+                        share.high() >= ALLOWED_SHARE,
+                        "after a stop the ring carries %s of its undisturbed rate, not clearly below %.1f",
+                        share,
+                        ALLOWED_SHARE);
     }
 
-    private void stopAgainAndAgain(final NodeProcess node) throws InterruptedException {
-        final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (System.nanoTime() - endNs < 0) {
-            node.signal("STOP");
-            Thread.sleep(pauseMs);
-            node.signal("CONT");
-            Thread.sleep(everyMs - pauseMs);
-        }
+    private void stopOnce(final NodeProcess node) throws InterruptedException {
+        node.signal("STOP");
+        Thread.sleep(pauseMs);
+        node.signal("CONT");
+        Thread.sleep(everyMs - pauseMs);
     }
 }

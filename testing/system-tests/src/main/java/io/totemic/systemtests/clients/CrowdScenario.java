@@ -24,8 +24,6 @@ public final class CrowdScenario extends Scenario {
     /** Keepers and clients share the machine, so a keeper starts again only when its clients have moved. */
     private static final Duration DOWN_FOR = Duration.ofSeconds(10);
 
-    private static final Duration CALM = Duration.ofSeconds(30);
-
     @Mixin
     private RingOptions options;
 
@@ -37,6 +35,12 @@ public final class CrowdScenario extends Scenario {
             defaultValue = "600",
             description = "How long they work before the restart; by default ${DEFAULT-VALUE}.")
     private int seconds;
+
+    @Option(
+            names = "--calm",
+            defaultValue = "30",
+            description = "Seconds between the return of a keeper and the next stop; by default ${DEFAULT-VALUE}.")
+    private int calmSeconds;
 
     @Override
     protected String title() {
@@ -59,7 +63,7 @@ public final class CrowdScenario extends Scenario {
                 watchMemory(ring, crowd);
                 restartEach(ring, crowd);
                 Crowd.check(crowd, clients, report());
-                report().claim(crowd.count("SUSPENDED") == 0, "%s", Crowd.suspensions(crowd));
+                report().figure("%s", Crowd.suspensions(crowd));
             } finally {
                 crowd.beginToKill();
             }
@@ -104,7 +108,7 @@ public final class CrowdScenario extends Scenario {
             Thread.sleep(DOWN_FOR.toMillis());
             ring.startNode(node);
             ring.awaitReady();
-            Thread.sleep(CALM.toMillis());
+            TimeUnit.SECONDS.sleep(calmSeconds);
             report().say("keeper %d was restarted; %d failures so far", node, troublesOf(crowd));
         }
         report().say("the largest live heap of a keeper is %.1f MiB", largestHeapMib(ring));

@@ -57,7 +57,7 @@ public final class StampedeScenario extends Scenario {
                 Thread.sleep(SERVED_FOR.toMillis());
                 Crowd.check(crowd, clients, report());
                 // Cold keepers with so little time answer some heartbeats after more than 2 s. A lease must then end.
-                report().say("%s", Crowd.suspensions(crowd));
+                report().figure("%s", Crowd.suspensions(crowd));
             } finally {
                 crowd.beginToKill();
             }

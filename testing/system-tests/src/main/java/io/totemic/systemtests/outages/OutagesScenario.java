@@ -5,6 +5,8 @@
 package io.totemic.systemtests.outages;
 
 import io.totemic.systemtests.harness.Cluster;
+import io.totemic.systemtests.harness.Deadlines;
+import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
@@ -35,11 +37,7 @@ import picocli.CommandLine.Option;
                 + " measures how long another cannot write, and when a lock moves. Compares with etcd."
                 + " Needs root, loop devices, ip, iptables, gcc and etcd.")
 public final class OutagesScenario extends Scenario {
-    private static final double LOCK_WITH_SILENCE_S = 2.2;
-    private static final double LOCK_S = 9;
-    private static final double GAP_WITH_SILENCE_S = 1.0;
-    private static final double FOLLOWER_GAP_WITH_SILENCE_S = 0.15;
-    private static final double LINK_GAP_WITH_SILENCE_S = 1.5;
+    /** A sick node is excluded after 4/3 of {@code silence}, then its lease ends, and one silence is to spare. */
     private static final double SICK_GAP_WITH_SILENCE_S = 3.0;
 
     private enum Column {
@@ -52,6 +50,14 @@ public final class OutagesScenario extends Scenario {
 
         Column(final String words) {
             this.words = words;
+        }
+
+        List<String> totemicLines() {
+            return this == DEFAULTS ? List.of() : List.of(words);
+        }
+
+        Deadlines deadlines() {
+            return new Deadlines(TotemicService.configurationOf(Hosts.LOOPBACK, totemicLines()));
         }
 
         /** These run side by side, and the others alone. */
@@ -143,8 +149,7 @@ public final class OutagesScenario extends Scenario {
         try (Namespaces hosts = new Namespaces("totemic-outages-" + column, Service.NODES);
                 Service service = column == Column.ETCD
                         ? new EtcdService(hosts, isKept)
-                        : new TotemicService(
-                                hosts, column == Column.DEFAULTS ? List.of() : List.of(column.words), isKept)) {
+                        : new TotemicService(hosts, column.totemicLines(), isKept)) {
             if (some.stream().anyMatch(Fault::needsDisks)) {
                 service.mountDisks();
             }
@@ -237,8 +242,8 @@ public final class OutagesScenario extends Scenario {
                 .sum();
         report().claim(stops == 0, "%s: %d singletons on healthy nodes stopped", column, stops);
         locks(column, Fault.values()).max().ifPresent(longestS -> {
-            final double limitS = column == Column.SILENCE ? LOCK_WITH_SILENCE_S : LOCK_S;
-            report().claim(longestS <= limitS, "%s: each lock moved within %.1f s: %.2f", column, limitS, longestS);
+            final double limitS = column.deadlines().takeoverS();
+            report().claim(longestS <= limitS, "%s: each lock moved within %.2f s: %.2f", column, limitS, longestS);
             report().claim(
                             results.get(column).stream().allMatch(Trial.Result::isOneHolder),
                             "%s: never two holders, and growing tokens",
@@ -261,12 +266,10 @@ public final class OutagesScenario extends Scenario {
             return;
         }
         final double gapS = median(gaps(Column.SILENCE, fault));
+        final Deadlines deadlines = Column.SILENCE.deadlines();
+        // A killed process has a last will, and a majority confirms writes without a follower.
         final double limitS =
-                switch (fault) {
-                    case LINK -> LINK_GAP_WITH_SILENCE_S;
-                    case CABLE -> FOLLOWER_GAP_WITH_SILENCE_S;
-                    default -> GAP_WITH_SILENCE_S;
-                };
+                fault == Fault.KILL || fault == Fault.CABLE ? deadlines.allowanceS() : deadlines.exclusionS();
         report().claim(gapS <= limitS, "SILENCE, %s: the median is at most %.2f s: %.3f", fault, limitS, gapS);
         if (columns.contains(Column.ETCD) && fault.movesLocks()) {
             report().claim(gapS <= median(gaps(Column.ETCD, fault)), "SILENCE, %s: no longer than etcd", fault);

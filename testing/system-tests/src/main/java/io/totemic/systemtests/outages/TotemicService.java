@@ -22,12 +22,13 @@ final class TotemicService extends Service {
     TotemicService(final Hosts hosts, final List<String> totemicLines, final boolean isKept) throws IOException {
         super(isKept);
         this.hosts = hosts;
-        Files.writeString(
-                configuration,
-                CorosyncConf.on(hosts, NODES)
-                        .with("totem", "key: " + CorosyncConf.KEY)
-                        .with("totemic", totemicLines)
-                        .toString());
+        Files.writeString(configuration, configurationOf(hosts, totemicLines).toString());
+    }
+
+    static CorosyncConf configurationOf(final Hosts hosts, final List<String> totemicLines) {
+        return CorosyncConf.on(hosts, NODES)
+                .with("totem", "key: " + CorosyncConf.KEY)
+                .with("totemic", totemicLines);
     }
 
     @Override

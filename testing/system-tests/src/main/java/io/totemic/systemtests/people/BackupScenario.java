@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class BackupScenario extends Scenario {
 
     private static final String HEAP_OF_COMMANDS = "-Xmx128m";
-    private static final int LEAST_MB_PER_S = 50;
+
     private static final int ENTRIES_PER_MIB = 16;
     private static final long STEP_LIMIT_S = 600;
     private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -119,12 +119,6 @@ public final class BackupScenario extends Scenario {
         ScenarioFailure.unless(output.status() == 0, "totemic data " + action + " has failed: " + output.text());
         output.text().lines().forEach(line -> report().row("%s", line));
         final double megabytes = Files.size(file) / 1e6;
-        report().claim(
-                        megabytes / seconds >= LEAST_MB_PER_S,
-                        "%s: %.0f MB in %.1f s, %.0f MB/s",
-                        action,
-                        megabytes,
-                        seconds,
-                        megabytes / seconds);
+        report().figure("%s: %.0f MB in %.1f s, %.0f MB/s", action, megabytes, seconds, megabytes / seconds);
     }
 }

@@ -7,6 +7,7 @@ package io.totemic.systemtests.roles;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
+import io.totemic.systemtests.harness.Deadlines;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.NodeProcess;
 import java.io.IOException;
@@ -22,16 +23,19 @@ final class RoleSite extends Cluster {
     static final long LIMIT_S = 180;
 
     private final Hosts hosts;
+    private final CorosyncConf configuration;
 
     RoleSite(final Hosts hosts, final boolean isKept) throws IOException {
         super(isKept, LIMIT_S);
         this.hosts = hosts;
-        Files.writeString(
-                directory().resolve("corosync.conf"),
-                CorosyncConf.on(hosts, ALL.size())
-                        .with("totem", "key: " + CorosyncConf.KEY)
-                        .with("totemic", "silence: 900", "corosync_clients: no")
-                        .toString());
+        configuration = CorosyncConf.on(hosts, ALL.size())
+                .with("totem", "key: " + CorosyncConf.KEY)
+                .with("totemic", "silence: 900", "corosync_clients: no");
+        Files.writeString(directory().resolve("corosync.conf"), configuration.toString());
+    }
+
+    Deadlines deadlines() {
+        return new Deadlines(configuration);
     }
 
     @Override

@@ -28,9 +28,6 @@ import picocli.CommandLine.Option;
         description = "Kills, cuts off and drains three applications with roles in turn; cuts need root.")
 public final class RolesScenario extends Scenario {
 
-    private static final long KILL_MAX_MS = 200;
-    private static final long CUT_MAX_MS = 2_200;
-
     /** A node that has just joined waits for the takeover delay, and its JVM is still compiling. */
     private static final long CALM_MS = 4_000;
 
@@ -97,7 +94,8 @@ public final class RolesScenario extends Scenario {
     }
 
     private void kill(final int node) throws InterruptedException {
-        claimTakeover(node, "killed", KILL_MAX_MS, () -> {
+        // Without the last will, the roles would wait for the whole takeover delay.
+        claimTakeover(node, "killed", site.deadlines().exclusionS(), () -> {
             killedNs.put(site.process(node), System.nanoTime());
             site.process(node).beginToKill();
         });
@@ -106,11 +104,15 @@ public final class RolesScenario extends Scenario {
     }
 
     private void cut(final Namespaces hosts, final int node) throws InterruptedException {
-        claimTakeover(node, "cut off", CUT_MAX_MS, () -> hosts.setCut(0, node, Namespaces.Cut.SILENT, true));
+        claimTakeover(
+                node,
+                "cut off",
+                site.deadlines().takeoverS(),
+                () -> hosts.setCut(0, node, Namespaces.Cut.SILENT, true));
         hosts.setCut(0, node, Namespaces.Cut.SILENT, false);
     }
 
-    private void claimTakeover(final int node, final String what, final long maxMs, final Runnable fault)
+    private void claimTakeover(final int node, final String what, final double limitS, final Runnable fault)
             throws InterruptedException {
         site.awaitBalance(RoleSite.ALL);
         Thread.sleep(CALM_MS);
@@ -128,15 +130,8 @@ public final class RolesScenario extends Scenario {
         final List<String> moved = RoleApplication.WORKLOADS.stream()
                 .filter(work -> !before.get(work).equals(after.get(work)))
                 .toList();
-        report().claim(
-                        tookMs <= maxMs && moved.equals(lost),
-                        "node %d with %s %s: %s are active elsewhere after %d ms of at most %d",
-                        node,
-                        lost,
-                        what,
-                        moved,
-                        tookMs,
-                        maxMs);
+        report().claim(moved.equals(lost), "node %d with %s %s: %s are active elsewhere", node, lost, what, moved);
+        report().claim(tookMs / 1e3 <= limitS, "that took %.2f s of at most %.2f", tookMs / 1e3, limitS);
     }
 
     private Map<String, String> tokens() {

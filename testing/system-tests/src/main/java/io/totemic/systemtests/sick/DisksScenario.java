@@ -10,6 +10,7 @@ import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.CorosyncConf;
+import io.totemic.systemtests.harness.Deadlines;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.LoopDisk;
 import io.totemic.systemtests.harness.Namespaces;
@@ -93,7 +94,8 @@ public final class DisksScenario extends SickScenario {
 
             disk.setFrozen(true);
             try {
-                claimService(traffic, "frozen for " + FROZEN_S + " s", 1, () -> {
+                final double limitS = new Deadlines(configuration(hosts, 3)).allowanceS();
+                claimService(traffic, "frozen for " + FROZEN_S + " s", limitS, () -> {
                     // A reload makes the ring loop log, and a collection needs a safepoint.
                     claimReload(members, 1);
                     TimeUnit.SECONDS.sleep(FROZEN_S / 2);
