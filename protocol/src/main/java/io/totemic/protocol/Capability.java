@@ -6,7 +6,8 @@ package io.totemic.protocol;
 
 /**
  * A protocol feature that not every build supports, identified by its number on the wire. Numbers are never reused. A
- * ring uses only the capabilities that all its members have, see {@link Capabilities}.
+ * ring uses only the capabilities that all its members have, see {@link Capabilities}. All features of a new release
+ * share one constant.
  */
 public enum Capability {
     /**

@@ -77,7 +77,7 @@ public sealed interface Call {
 
     /**
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
-     * needs a new version, and must be null unless it is used.
+     * needs the version after that of the last release, and must be null unless it is used.
      */
     int VERSION = 7;
 

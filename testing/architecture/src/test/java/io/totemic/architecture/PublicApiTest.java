@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Shows in review what changes for applications: {@code docs/api.txt} lists the whole {@link PublicApi}. An intended
- * addition is written there with {@code -Dtotemic.writePages=true}; a removal is refused.
+ * change is written there with {@code -Dtotemic.writePages=true}. What a release has published cannot be removed.
  */
 final class PublicApiTest {
 
@@ -28,7 +30,6 @@ final class PublicApiTest {
     @Test
     void shouldChangeOnlyTogetherWithItsPage() throws IOException {
         final String api = String.join("\n", API.lines()) + "\n";
-        assertKeeps(FILE);
         if (Boolean.getBoolean("totemic.writePages")) {
             Files.writeString(FILE, api);
         }
@@ -38,16 +39,15 @@ final class PublicApiTest {
                 .isEqualTo(Files.readString(FILE));
     }
 
-    /** These lists of releases are never written again. */
-    @Test
-    void shouldKeepAllThatWasPromised() throws IOException {
-        assertKeeps(Path.of("src/test/resources/api-d4f8d159.txt"));
-        assertKeeps(Path.of("src/test/resources/api-7ff25a75.txt"));
-        assertKeeps(Path.of("src/test/resources/api-3611b7c7.txt"));
+    /** The list of 0.1 has another form, and includes internal types. EarlierProgramsTest covers that release. */
+    static List<Released> releases() throws IOException {
+        return Released.since("0.2");
     }
 
-    private static void assertKeeps(final Path list) throws IOException {
-        final Set<String> lost = promisesIn(Files.readAllLines(list));
+    @ParameterizedTest
+    @MethodSource("releases")
+    void shouldKeepAllThatWasReleased(final Released release) throws IOException {
+        final Set<String> lost = promisesIn(release.read("docs/api.txt").lines().toList());
         assertThat(lost).hasSizeGreaterThan(1_000);
 
         lost.removeAll(promisesIn(API.lines()));
