@@ -14,6 +14,7 @@ import io.totemic.systemtests.harness.ScenarioFailure;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class TurnsTest {
@@ -69,6 +70,18 @@ final class TurnsTest {
         turns(1).claimAtLeast(0.95, Ratios.of(0.8, 0.8, 0.8, 0.8, 0.8), "too few");
 
         assertThat(report.end()).isZero();
+    }
+
+    @Test
+    void shouldBoundTheSpreadByTheRanksOfTheSignTest() {
+        assertThat(ranks(8)).isEqualTo(new Ratios(4.5, 1, 8, 8));
+        assertThat(ranks(9)).isEqualTo(new Ratios(5, 2, 8, 9));
+        assertThat(ranks(20)).isEqualTo(new Ratios(10.5, 6, 15, 20));
+        assertThat(ranks(100)).isEqualTo(new Ratios(50.5, 40, 61, 100));
+    }
+
+    private static Ratios ranks(final int pairs) {
+        return Ratios.of(IntStream.range(0, pairs).mapToDouble(i -> pairs - i).toArray());
     }
 
     /** The speed wanders, and every tenth turn or so loses half of it to a neighbour. */

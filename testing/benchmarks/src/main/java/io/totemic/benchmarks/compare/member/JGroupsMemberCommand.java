@@ -78,7 +78,7 @@ public final class JGroupsMemberCommand implements Callable<Integer> {
         final ProtocolStackConfigurator configurator = ConfiguratorFactory.getStackConfigurator(shipped);
         final List<ProtocolConfiguration> protocols = configurator.getProtocolStack();
         protocols.removeIf(protocol -> protocol.getProtocolName().equals(STATE_TRANSFER));
-        // Members are frozen while other systems are measured.
+        // No member fails in a comparison, so none is to be suspected.
         protocols.stream()
                 .filter(protocol -> protocol.getProtocolName().equals("FD_ALL3"))
                 .forEach(protocol -> protocol.getProperties().put("timeout", "600s"));
