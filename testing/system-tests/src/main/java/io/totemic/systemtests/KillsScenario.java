@@ -102,8 +102,9 @@ final class KillsScenario extends Scenario {
             }
             new Traffic(ring, report()).write(WRITERS, RATE, BYTES);
             for (int kill = 1; kill <= kills; kill++) {
-                // A third of the lives end before the node is on the ring, at the latest when it should be.
-                final boolean isInStart = random.nextInt(3) == 0 && kill > 1 && !isWithVotes(kill);
+                // Some lives end before the node is on the ring, at the latest when it should be.
+                final boolean isWithChange = isWithVotes(kill) || kill % KEY_CHANGE_EVERY == 0;
+                final boolean isInStart = random.nextInt(3) == 0 && kill > 1 && !isWithChange;
                 if (isInStart) {
                     Thread.sleep(random.nextLong(startMs));
                 } else {
@@ -123,8 +124,7 @@ final class KillsScenario extends Scenario {
     }
 
     private void kill(final int kill, final boolean isInStart, final SplittableRandom random) throws Exception {
-        final CompletableFuture<Commands.Output> change =
-                !isInStart && kill % KEY_CHANGE_EVERY == 0 ? changeKey(kill) : null;
+        final CompletableFuture<Commands.Output> change = kill % KEY_CHANGE_EVERY == 0 ? changeKey(kill) : null;
         if (!isInStart) {
             if (isWithVotes(kill)) {
                 ring.process(1).send("EXPECTED " + (kill == kills / 3 ? NODES + 1 : NODES + 2));
