@@ -31,7 +31,7 @@ final class StallScenario extends LoadedRingScenario {
     @Option(
             names = "--every",
             defaultValue = "2000",
-            description = "Length of a turn in ms. Every second turn begins with a stop; by default ${DEFAULT-VALUE}.")
+            description = "Length of a turn in ms. Half of the turns begin with a stop; by default ${DEFAULT-VALUE}.")
     private long everyMs;
 
     @Option(
@@ -55,7 +55,7 @@ final class StallScenario extends LoadedRingScenario {
                 pauseMs >= 1 && everyMs > pauseMs && seconds >= 1 && stopped >= 1 && stopped <= NODES,
                 "--pause must be at least 1 and below --every, --node from 1 to " + NODES);
         return "Stall: " + NODES + " members send " + bytes + " bytes as fast as they are delivered, node " + stopped
-                + " is stopped for " + pauseMs + " ms every " + 2 * everyMs + " ms, token: 1000";
+                + " is stopped for " + pauseMs + " ms in every " + 2 * everyMs + " ms, token: 1000";
     }
 
     @Override
@@ -64,15 +64,12 @@ final class StallScenario extends LoadedRingScenario {
         TimeUnit.SECONDS.sleep(warmUp);
         // A turn is longer than usual, because it must hold a stop and the recovery from it.
         final double periodS = everyMs / 1e3;
-        final double[] shares = new double[(int) Math.ceil(seconds / periodS / 2)];
-        for (int pair = 0; pair < shares.length; pair++) {
-            final double undisturbed = traffic.measure("undisturbed", periodS).meanPerSecond();
-            final double disturbed = traffic.measure("with a stop", () -> stopOnce(ring.process(stopped)))
-                    .meanPerSecond();
-            ScenarioFailure.unless(undisturbed > 0, "the ring has delivered nothing for " + everyMs + " ms");
-            shares[pair] = disturbed / undisturbed * everyMs / (everyMs - pauseMs);
-        }
-        final Ratios share = Ratios.of(shares);
+        final double runningShare = (double) (everyMs - pauseMs) / everyMs;
+        final Traffic.Action stop = () -> stopOnce(ring.process(stopped));
+        final Ratios share = Ratios.ofTurns(
+                (int) Math.ceil(seconds / periodS / 2),
+                () -> traffic.measure("with a stop", stop).meanPerSecond() / runningShare,
+                () -> traffic.measure("undisturbed", periodS).meanPerSecond());
         report().claim(
                         share.high() >= ALLOWED_SHARE,
                         "after a stop the ring carries %s of its undisturbed rate, not clearly below %.1f",

@@ -38,7 +38,6 @@ public abstract class Cluster implements AutoCloseable {
     private final SortedMap<Integer, NodeProcess> running = new TreeMap<>();
     private final List<NodeProcess> lives = new ArrayList<>();
     private final Thread atExit = new Thread(this::killAll, "kill-children");
-    private boolean isFrozen;
 
     /**
      * Without processes.
@@ -92,17 +91,6 @@ public abstract class Cluster implements AutoCloseable {
         final NodeProcess leaving = remove(node);
         leaving.terminate();
         leaving.awaitEnd(endLimitS);
-    }
-
-    /** Stops all processes and their children at one moment, or lets them continue. */
-    public final void setFrozen(final boolean isToBeFrozen) throws InterruptedException {
-        final List<String> command = new ArrayList<>(List.of("kill", isToBeFrozen ? "-STOP" : "-CONT"));
-        processes().stream()
-                .flatMap(process -> ProcessHandle.of(process.pid()).stream())
-                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
-                .forEach(process -> command.add(String.valueOf(process.pid())));
-        ScenarioFailure.unless(Commands.status(command) == 0, String.join(" ", command) + " failed");
-        isFrozen = isToBeFrozen;
     }
 
     private synchronized NodeProcess remove(final int node) {
@@ -233,9 +221,7 @@ public abstract class Cluster implements AutoCloseable {
         // memory.
         processes().forEach(NodeProcess::terminate);
         try {
-            if (isFrozen) {
-                setFrozen(false);
-            }
+
             for (final NodeProcess process : processes()) {
                 process.awaitEnd(END_LIMIT_S);
             }

@@ -6,6 +6,7 @@ package io.totemic.systemtests.harness;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 
 /**
  * The result of a comparison in pairs of turns: the median of the pairs' ratios, and its spread. The true median lies
@@ -26,6 +27,20 @@ public record Ratios(double median, double low, double high, int pairs) {
         final double median = (sorted[(pairs - 1) / 2] + sorted[pairs / 2]) / 2;
         final int outside = outsideOnEachSide(pairs);
         return new Ratios(median, sorted[outside], sorted[pairs - 1 - outside], pairs);
+    }
+
+    /** Takes pairs of turns in alternating order, and divides the figure of each trial by that of its baseline. */
+    public static Ratios ofTurns(final int pairs, final Callable<Double> trial, final Callable<Double> baseline)
+            throws Exception {
+        final double[] ratios = new double[pairs];
+        for (int pair = 0; pair < pairs; pair++) {
+            final boolean isTrialFirst = pair % 2 == 1;
+            final double first = (isTrialFirst ? trial : baseline).call();
+            final double second = (isTrialFirst ? baseline : trial).call();
+            ScenarioFailure.unless(first > 0 && second > 0, "nothing was done in a whole turn");
+            ratios[pair] = isTrialFirst ? first / second : second / first;
+        }
+        return of(ratios);
     }
 
     /** The sign test: each ratio falls below the true median as often as a coin shows heads. */

@@ -83,12 +83,10 @@ public final class HttpLoadScenario extends LoadedRingScenario {
                                     + " and %.2f at the member",
                             withoutUs, emptyUs / withoutUs, memberUs / withoutUs);
             // A turn lasts a second, in which each listener gets one event.
-            final double[] pairs = new double[seconds];
-            for (int pair = 0; pair < pairs.length; pair++) {
-                pairs[pair] = serve(ring, traffic, "at the member", memberPort, 1)
-                        / serve(ring, traffic, "at another cluster", outsiderPort, 1);
-            }
-            final Ratios ratios = Ratios.of(pairs);
+            final Ratios ratios = Ratios.ofTurns(
+                    seconds,
+                    () -> serve(ring, traffic, "at the member", memberPort, 1),
+                    () -> serve(ring, traffic, "at another cluster", outsiderPort, 1));
             report().claim(
                             ratios.low() <= ALLOWED_RATIO,
                             "rotation p99 is %s of that with the same work at another cluster, not clearly above %.1f",
