@@ -20,8 +20,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The slow scenarios run rarely, so each build checks that their command lines still exist. */
 final class SlowCommandsTest {
 
+    /** These only measure. The scenario {@code steady} checks that an idle ring stays. */
+    private static final List<String> MEASUREMENTS = List.of("first-message", "idle");
+
     static Stream<String> commands() throws IOException {
-        return Files.readAllLines(Path.of("../../.ci/slow-scenarios")).stream().filter(line -> !line.startsWith("#"));
+        return Files.readAllLines(Path.of("../../.ci/slow-scenarios")).stream()
+                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+                .map(line -> line.substring(line.indexOf(' ') + 1));
     }
 
     @ParameterizedTest
@@ -35,6 +40,7 @@ final class SlowCommandsTest {
         final List<String> scenarios = SystemTests.commandLine().getSubcommands().entrySet().stream()
                 .filter(command -> command.getValue().getCommand() instanceof Scenario)
                 .map(Map.Entry::getKey)
+                .filter(name -> !MEASUREMENTS.contains(name))
                 .toList();
 
         assertThat(commands().map(command -> command.split(" ", 2)[0])).hasSameElementsAs(scenarios);
