@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.http;
 
+import java.util.List;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.LoadedRingScenario;
 import io.totemic.systemtests.harness.Ratios;
@@ -103,10 +104,13 @@ public final class HttpLoadScenario extends LoadedRingScenario {
 
     private void warmUp(final int... ports) throws Exception {
         for (final int port : ports) {
-            try (Listeners listening = new Listeners(port, listeners, LIVE, EVENTS);
-                    RequestLoad load = new RequestLoad(port, WITHOUT_PAUSE)) {
-                listening.read(warmUpS / ports.length);
-                report().say("warmed up with %d requests", load.answered());
+            // The listeners come later, because a node that is still loading its classes may not keep up with them.
+            for (final int count : List.of(0, listeners)) {
+                try (Listeners listening = new Listeners(port, count, LIVE, EVENTS);
+                        RequestLoad load = new RequestLoad(port, WITHOUT_PAUSE)) {
+                    listening.read(warmUpS / ports.length / 2);
+                    report().say("warmed up with %d requests", load.answered());
+                }
             }
         }
     }
@@ -120,6 +124,7 @@ public final class HttpLoadScenario extends LoadedRingScenario {
             listening.read(1);
             final AtomicLong bytes = new AtomicLong();
             final double rotationUs = p99Micros(ring, traffic, what, () -> bytes.set(listening.read(lengthS)));
+            ScenarioFailure.unless(load.answered() > 0, "no request was served " + what);
             final double perSecond = load.answered() * 1e9 / (System.nanoTime() - startNs);
             report().figure(
                             "%.0f requests/s were answered, listeners read %d bytes/s",

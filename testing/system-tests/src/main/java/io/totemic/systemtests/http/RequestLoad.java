@@ -66,10 +66,13 @@ final class RequestLoad implements AutoCloseable {
                 final String path = PATHS.get((int) (number % PATHS.size()));
                 socket.getOutputStream().write(request(path, "*/*"));
                 final String head = head(input);
-                ScenarioFailure.unless(head.startsWith("HTTP/1.1 200"), path + " was answered with " + head);
+                // A node answers 503 if its host is too slow for the load.
+                final boolean isServed = head.startsWith("HTTP/1.1 200");
+                ScenarioFailure.unless(
+                        isServed || head.startsWith("HTTP/1.1 503"), path + " was answered with " + head);
                 final int length = head.indexOf(LENGTH) + LENGTH.length();
                 input.skipNBytes(Long.parseLong(head.substring(length, head.indexOf('\r', length))));
-                answered.incrementAndGet();
+                answered.addAndGet(isServed ? 1 : 0);
             }
         } catch (final IOException failure) {
             throw new ScenarioFailure("a request has failed: " + failure, failure);
@@ -96,11 +99,12 @@ final class RequestLoad implements AutoCloseable {
         return head.toString();
     }
 
+    /** How many requests were answered with 200. */
     long answered() {
         return answered.get();
     }
 
-    /** Throws if any request was not answered with 200. */
+    /** Throws if any request was answered with neither 200 nor 503. */
     @Override
     public void close() {
         isClosed = true;
