@@ -34,7 +34,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Child processes have the flags of their parent. This is the heap that the launcher gives to a node. -->
-          <argLine>${totemic.jvm.flags} -XX:+UseSerialGC -Xms96m -Xmx320m -Xmn24m -XX:SurvivorRatio=3</argLine>
+          <argLine>${totemic.jvm.flags} -XX:+UseSerialGC -Xms96m -Xmx320m -Xmn24m -XX:SurvivorRatio=3
+            -XX:TieredStopAtLevel=${totemic.compiler.level}</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Seeds that every build runs. */
-@Tag("virtual")
 @Tag("full")
 @Tag("virtual")
 final class SimulationTest {
@@ -37,14 +36,9 @@ final class SimulationTest {
     }
 
     @Test
-    void shouldHoldAllPropertiesInMoreSeeds() {
-        assertAllProperties(41, 120);
-    }
-
-    @Test
     @Tag("slow")
     void shouldHoldAllPropertiesInManySeeds() {
-        assertAllProperties(121, 300);
+        assertAllProperties(41, 300);
     }
 
     private static void assertAllProperties(final long firstSeed, final long lastSeed) {

@@ -45,6 +45,7 @@ final class DifferentTimeoutsTest {
 
     /** Crashed nodes come back with the timeouts that they had first. */
     @SimulatedTest(nodes = 4, seeds = 15)
+    @Tag("slow")
     void shouldNeverDoSoWhateverElseFails(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         for (int round = 0; round < 6; round++) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 final class MapHistoryTest {
 
     @Test
+    @Tag("slow")
     void shouldBeLinearizableUnderFaults() {
         Seeds.ofNodes(5).count(20).check(cluster -> {
             final MapHistory history = new MapHistory(cluster, false);

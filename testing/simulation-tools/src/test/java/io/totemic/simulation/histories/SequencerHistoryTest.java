@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 final class SequencerHistoryTest {
 
     @Test
+    @Tag("slow")
     void shouldLoseNoWriteWhenASequencerOrAFollowerFails() {
         Histories.drawn(HistoryKind.SEQUENCER, OptionalInt.empty()).run(1, 20, outcome -> {
             assertThat(outcome.violations()).as("seed %d", outcome.seed()).isEmpty();

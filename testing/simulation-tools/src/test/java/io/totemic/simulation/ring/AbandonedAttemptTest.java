@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * reported which frames it has, so the other one delivers them in the transitional configuration of both. The scenarios
  * are those of the mutants that forget this.
  */
-@Tag("full")
+@Tag("slow")
 @Tag("virtual")
 final class AbandonedAttemptTest {
 
