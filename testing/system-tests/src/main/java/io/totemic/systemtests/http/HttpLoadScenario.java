@@ -4,7 +4,6 @@
  */
 package io.totemic.systemtests.http;
 
-import java.util.List;
 import io.totemic.systemtests.harness.Histograms;
 import io.totemic.systemtests.harness.LoadedRingScenario;
 import io.totemic.systemtests.harness.Ratios;
@@ -12,6 +11,7 @@ import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.harness.Traffic;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.HdrHistogram.Histogram;
