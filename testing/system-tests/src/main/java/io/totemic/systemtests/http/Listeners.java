@@ -28,6 +28,8 @@ final class Listeners implements AutoCloseable {
             final SocketChannel channel = SocketChannel.open();
             channels.add(channel);
             channel.socket().setReceiveBufferSize(BUFFER_BYTES);
+            // A server notices an orderly close only when it writes, and until then the listener would keep its place.
+            channel.socket().setSoLinger(true, 0);
             channel.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             channel.write(ByteBuffer.wrap(RequestLoad.request(paths[i % paths.length], "text/event-stream")));
             final String head = RequestLoad.head(channel.socket().getInputStream());
