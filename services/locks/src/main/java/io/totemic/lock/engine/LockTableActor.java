@@ -186,7 +186,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
         watch = replica.watch;
         replica.client.reception().onChanged(guests::onChanged);
-        replica.client.reception().countOnlyWhile(watch::isSettled);
+        replica.client.reception().countOnlyWhile(watch::areNodesOutwaited);
     }
 
     @Override
@@ -502,8 +502,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 requests.onCanDowngrade(canDowngrade());
                 requests.onCanPublish(ringHas(Capability.LASTING_SESSIONS));
                 requests.onState(view.state(), view.place(), view.self(), compared);
-                watch.onClientLost(view.state().clientLostAt());
-                if (watch.isSettled() && !awaitsClients(view.state())) {
+                watch.onClients(view.state().clientLostAt(), startOf(view.state()));
+                if (watch.isSettled()) {
                     requests.onSettled(effects);
                 }
                 // The end of the takeover delay goes before the requests that it would have refused.
@@ -535,8 +535,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     /** A table that has begun anew has forgotten its guests, which may still have leases. */
-    private boolean awaitsClients(final TableState state) {
-        return state.isStarting() && ProxyLock.isOpenToClients(name) && !watch.hasOutwaitedClients(state.pastUntil());
+    private Place startOf(final TableState state) {
+        return state.isStarting() && ProxyLock.isOpenToClients(name) ? state.pastUntil() : Place.NONE;
     }
 
     /** Why a free lock could be refused although the replica serves; empty if it is granted, even after a wait. */

@@ -5,10 +5,8 @@
 package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.core.Absentees;
+import io.totemic.lock.core.Takeover;
 import io.totemic.protocol.LeaseTerm;
-import io.totemic.protocol.NodeId;
-import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
@@ -27,8 +25,8 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Determines whether what a node knows of its locks is in force, whether their holders may continue while it is not,
- * and whether all earlier holders have noticed their loss.
+ * Determines whether what a node knows of its locks is in force, and whether their holders may continue while it is
+ * not. It also gives {@link Takeover} its inputs and its timer.
  *
  * <p>What the replica reports counts only while votequorum says that the ring of that report is the current one and
  * quorate: votequorum is the first to learn that a ring has ended.
@@ -39,11 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class RingWatch<M> {
 
-    private static final Duration LOOK_FOR_ENDED_INTERVAL = Duration.ofMillis(20);
     private static final Duration LOOK_FOR_LEASE_INTERVAL = Duration.ofMillis(10);
-
-    /** The longest lease of a client, and a second in which the client can stop its work. */
-    private static final Duration CLIENT_TAKEOVER = ProxyLock.LEASE_MAX.plusSeconds(1);
 
     /** What the locks of a node are worth. */
     enum Standing {
@@ -62,12 +56,6 @@ final class RingWatch<M> {
 
     record LeaseBegun() implements Signal {}
 
-    record PastWaited() implements Signal {}
-
-    record Waited(NodeId node) implements Signal {}
-
-    record LookForEnded() implements Signal {}
-
     record LeaseOver() implements Signal {}
 
     record TakeoverDue() implements Signal {}
@@ -76,8 +64,7 @@ final class RingWatch<M> {
     private final TimerScheduler<M> timers;
     private final Function<Signal, M> wrap;
     private final Duration givenDelay;
-    private final boolean expectsClients;
-    private final Absentees absentees = new Absentees();
+    private final Takeover takeover;
     private Role role;
     private RingId viewRing;
     private boolean hasServed;
@@ -85,26 +72,12 @@ final class RingWatch<M> {
     private long life;
     private QuorumLease lease;
     private boolean isPrimary;
-    private boolean hasSeenOthers;
+
     private Standing standing = Standing.SUSPENDED;
     private boolean hasLease;
     private boolean isUncontested;
-    private boolean isRingQuorate;
-    private boolean hadPromises;
-    private NodeSet lostSinceVerdict = NodeSet.EMPTY;
-
-    /** Also holds on a later ring whose members cannot say it. */
-    private long takeoverNs;
-
-    private Place clientLostAt = Place.NONE;
-
-    /** Until when a client may have a lease on a lock that it has lost. */
-    private long clientLeasesEndNs;
-
-    /** The last start of the table that was seen settled, and when. */
-    private Place startedAt = Place.NONE;
-
-    private long startSettledNs;
+    /** Where the table has begun anew, for as long as it may have forgotten clients. */
+    private Place start = Place.NONE;
 
     /** With this takeover delay; null for that of the node, which a reload may change. */
     RingWatch(
@@ -115,7 +88,7 @@ final class RingWatch<M> {
             final Function<Signal, M> wrap) {
         this.node = node;
         this.givenDelay = givenDelay;
-        this.expectsClients = expectsClients;
+        takeover = new Takeover(ProxyLock.LEASE_MAX.toNanos(), expectsClients);
         this.timers = timers;
         this.wrap = wrap;
     }
@@ -125,12 +98,10 @@ final class RingWatch<M> {
         if (view.isServing()) {
             if (life != view.place().life() && hasServed) {
                 // The queues have begun anew, under holders that may have been warned only now.
-                absentees.onRing(verdict == null ? NodeSet.EMPTY : verdict.members(), false);
-                awaitPast();
+                takeover.onPastUnknown(delays(), lease().nowNs());
             }
             if (!hasServed && verdict != null && givenDelay == null) {
-                // A replica that has ended since this one was opened may have been the only one that knew of its
-                // clients.
+                // A replica that has ended since this one was opened may have been alone in knowing its clients.
                 onReplicaAside();
             }
             life = view.place().life();
@@ -148,16 +119,19 @@ final class RingWatch<M> {
 
     /** The replica of another node stands aside. Its holders were warned only now, although the ring is the same. */
     void onReplicaAside() {
-        absentees.onReplicaAside();
-        awaitPast();
+        takeover.onReplicaAside(delays(), lease().nowNs());
     }
 
-    /** A client has lost a lock at this place. It does not end with its node, so a last will says nothing about it. */
-    void onClientLost(final Place at) {
-        if (!at.equals(clientLostAt)) {
-            clientLeasesEndNs = at.equals(Place.NONE) ? 0 : lease().nowNs() + CLIENT_TAKEOVER.toNanos();
-        }
-        clientLostAt = at;
+    /**
+     * What a table that is in force says about clients.
+     *
+     * @param lostAt where a client has last lost a lock
+     * @param newStart where the table has begun anew, if it may have forgotten clients; otherwise {@link Place#NONE}
+     */
+    void onClients(final Place lostAt, final Place newStart) {
+        takeover.onClientLost(lostAt, lease().nowNs());
+        start = newStart;
+        advanceTakeover();
     }
 
     void on(final Signal signal) {
@@ -165,18 +139,15 @@ final class RingWatch<M> {
             final boolean isOtherRing = verdict == null || !Objects.equals(verdict.ringId(), received.verdict.ringId());
             verdict = received.verdict;
             isPrimary = lease().primaryRule().isPrimary(verdict.members(), verdict.verdict());
-            hasSeenOthers |= verdict.members().size() > 1;
+
             if (isOtherRing) {
-                onRing();
+                takeover.onRing(verdict.members(), hasLease, delays(), lease().nowNs());
             }
             onVerdict();
         } else if (signal instanceof LeaseOver) {
             continueFor(lease().remaining());
-        } else if (signal instanceof PastWaited) {
-            absentees.onPastWaited();
-        } else if (signal instanceof Waited waited) {
-            absentees.onWaited(waited.node);
         }
+
         // Any timer may be the first thing that happens after a pause in which the lease has ended.
         stand();
     }
@@ -210,8 +181,8 @@ final class RingWatch<M> {
     /** How long a table that is starting on this ring may still have to wait for earlier holders, at most. */
     Duration longestStart() {
         final long promisedNs = Math.max(
-                takeoverNs - lease().nowNs(),
-                takeover().map(LeaseTerm.Takeover::delayNs).orElse(0L));
+                takeover.untilLeasesEndNs(lease().nowNs()),
+                promised().map(LeaseTerm.Takeover::delayNs).orElse(0L));
         return lease().untilStart()
                 .plus(Collections.max(List.of(delay(), Duration.ofNanos(promisedNs))))
                 .plusNanos(lease().forClients().waitNs());
@@ -237,46 +208,25 @@ final class RingWatch<M> {
                 && verdict.ringId().equals(viewRing);
     }
 
-    /**
-     * Whether the last view is in force, and no other node can still regard itself as a holder. If it is not known yet
-     * whether a node has ended, a signal follows soon.
-     */
+    /** Whether the last view is in force, and nobody else can still regard itself as a holder. */
     boolean isSettled() {
-        if (standing != Standing.IN_FORCE) {
-            return false;
-        }
-        takeover().ifPresent(known -> takeoverNs = known.atNs());
-        final long untilTakeoverNs = Math.max(takeoverNs, clientLeasesEndNs) - lease().nowNs();
-        if (untilTakeoverNs > 0) {
-            timers.startSingleTimer(
-                    TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(untilTakeoverNs));
-            return false;
-        }
-        final boolean isSettled = absentees.isSettled(node::hasEnded);
-        if (isSettled) {
-            timers.cancel(LookForEnded.class);
-        } else if (!timers.isTimerActive(LookForEnded.class)) {
-            // The report that a node has ended may arrive after the ring without that node.
-            timers.startTimerWithFixedDelay(
-                    LookForEnded.class, wrap.apply(new LookForEnded()), LOOK_FOR_ENDED_INTERVAL);
-        }
-        return isSettled;
+        return takeover.state() == Takeover.State.SETTLED;
     }
 
-    /**
-     * Whether the leases are over that nodes may have given to clients before the table began anew at this place. Ask
-     * only once {@link #isSettled} holds, because those nodes may have given them until then.
-     */
-    boolean hasOutwaitedClients(final Place start) {
-        if (!start.equals(startedAt)) {
-            startedAt = start;
-            startSettledNs = lease().nowNs();
+    /** Whether the last view is in force, and no other node can still give leases to clients. */
+    boolean areNodesOutwaited() {
+        return takeover.areNodesOutwaited();
+    }
+
+    private void advanceTakeover() {
+        if (standing != Standing.IN_FORCE) {
+            takeover.onNotInForce();
+            return;
         }
-        final long restNs = startSettledNs + lease().forClients().waitNs() - lease().nowNs();
-        if (restNs > 0) {
-            timers.startSingleTimer(TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(restNs));
-        }
-        return restNs <= 0;
+        promised().ifPresent(known -> takeover.onLeasesEnd(known.atNs()));
+        takeover.advance(start, lease().forClients().waitNs(), node::hasEnded, lease().nowNs())
+                .ifPresent(restNs -> timers.startSingleTimer(
+                        TakeoverDue.class, wrap.apply(new TakeoverDue()), Duration.ofNanos(restNs)));
     }
 
     private void stand() {
@@ -295,8 +245,8 @@ final class RingWatch<M> {
         } else {
             isUncontested &= isSameRing ? role == Role.CATCHING_UP || role == Role.SERVING : hasLease;
             standing = isUncontested ? Standing.AGREEING : Standing.SUSPENDED;
-            timers.cancel(LookForEnded.class);
         }
+        advanceTakeover();
     }
 
     /**
@@ -306,15 +256,11 @@ final class RingWatch<M> {
     private void onVerdict() {
         timers.cancel(LeaseOver.class);
         if (verdict.verdict().state() != QuorumVerdict.State.PENDING) {
-            isRingQuorate = isPrimary;
-            hasLease &= isRingQuorate;
-            if (hadPromises && takeover().isPresent()) {
-                // The members have said how long to wait.
-                lostSinceVerdict.forEach(absentees::onWaited);
-            }
-            lostSinceVerdict = NodeSet.EMPTY;
-            hadPromises = takeover().isPresent();
-            takeover().ifPresent(known -> takeoverNs = known.atNs());
+            hasLease &= isPrimary;
+            takeover.onCounted(
+                    isPrimary,
+                    promised().stream().mapToLong(LeaseTerm.Takeover::atNs).findAny());
+
         } else {
             continueFor(verdict.lease());
         }
@@ -327,41 +273,16 @@ final class RingWatch<M> {
         }
     }
 
-    /** Any previous holder had lost the lock when this ring was formed, so the delay is counted from then. */
-    private void onRing() {
-        // A ring that ended before its quorum was decided changes nothing as long as no other node can have quorum.
-        final boolean isContinued = isRingQuorate || hasLease;
-        final NodeSet gone = absentees.onRing(verdict.members(), isContinued);
-        if (!isContinued) {
-            awaitPast();
-        } else {
-
-            lostSinceVerdict = lostSinceVerdict.plus(gone);
-            for (final NodeId each : gone) {
-                timers.startSingleTimer(each, wrap.apply(new Waited(each)), delay());
-            }
-        }
-        isRingQuorate = false;
-    }
-
-    private void awaitPast() {
-        if (!hasSeenOthers
-                && NodeServices.of(node).primaryRule().votes().keySet().equals(Set.of(node.self()))) {
-            // The only node of a cluster has nobody to wait for, except the clients that it had before a restart.
-            absentees.onPastWaited();
-            if (expectsClients) {
-                clientLeasesEndNs = lease().nowNs() + ProxyLock.LEASE_MAX.toNanos();
-            }
-        } else {
-            hasSeenOthers = true;
-            timers.startSingleTimer(
-                    PastWaited.class,
-                    wrap.apply(new PastWaited()),
-                    takeover()
-                            .map(known -> Duration.ofNanos(known.delayNs()))
-                            .filter(known -> !known.isZero())
-                            .orElseGet(this::delay));
-        }
+    private Takeover.Delays delays() {
+        final long delayNs = delay().toNanos();
+        return new Takeover.Delays(
+                delayNs,
+                promised()
+                        .map(LeaseTerm.Takeover::delayNs)
+                        .filter(knownNs -> knownNs > 0)
+                        .orElse(delayNs),
+                (verdict == null || verdict.members().size() <= 1)
+                        && NodeServices.of(node).primaryRule().votes().keySet().equals(Set.of(node.self())));
     }
 
     // Views and verdicts come from a node that has started, so its futures are complete.
@@ -377,7 +298,7 @@ final class RingWatch<M> {
     /**
      * Empty if the delay is counted from the ring, because the application has given it or a member promises nothing.
      */
-    private Optional<LeaseTerm.Takeover> takeover() {
+    private Optional<LeaseTerm.Takeover> promised() {
         return givenDelay == null && isPrimary ? lease().takeover() : Optional.empty();
     }
 
