@@ -23,8 +23,7 @@ public record LockScope(List<Holding> holdings) {
     public enum Standing {
         /** The locks are held, or were released in an orderly way. */
         SAFE,
-        /** A node that leaves has let a lock pass on. Only writes that nothing has held back are still sent. */
-        PASSING_ON,
+
         /** A lock is not held now, but may be confirmed again. Writes wait. */
         IN_DOUBT,
         /** A lock may have passed on. Writes are not sent any more. */
@@ -44,6 +43,10 @@ public record LockScope(List<Holding> holdings) {
 
     /** The worst standing among the locks. */
     public Standing standing() {
+        return worstOf(holdings);
+    }
+
+    static Standing worstOf(final List<Holding> holdings) {
         Standing worst = Standing.SAFE;
         for (final Holding holding : holdings) {
             final Standing each = holding.standing();

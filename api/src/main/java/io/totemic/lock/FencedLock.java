@@ -20,7 +20,8 @@ import java.util.concurrent.locks.Lock;
  *
  * <p>Unlike a lock within a JVM it can be lost. Then {@link #isHeldByCurrentThread} is false, and {@link #token},
  * {@link #unlock} and entering it again throw {@link LockLostException}; while the ring changes, they wait until that
- * is known. Without quorum {@link #lock} waits, and {@link #tryLock} is false.
+ * is known. Until one of these calls has told the thread of the loss, its node or client refuses all its writes that
+ * carry no fencing token. Without quorum {@link #lock} waits, and {@link #tryLock} is false.
  *
  * <p>All ways to take the lock throw {@code IllegalStateException} if the table is closed. {@link #lock} also does if
  * the table is full, or the thread has only the read lock.
@@ -151,6 +152,7 @@ public final class FencedLock implements Lock {
         if (standing == Hold.Standing.HELD) {
             hold.enter(mode);
         } else if (standing == Hold.Standing.LOST || !isTimed) {
+            hold.onTold(false);
             throw new LockLostException(hold.held());
         }
         return standing == Hold.Standing.HELD;
@@ -161,8 +163,9 @@ public final class FencedLock implements Lock {
     }
 
     /**
-     * Leaves the lock once, and waits for its release if that was the last time. If the thread leaves the write lock
-     * and keeps the read lock, other readers are admitted, and the token grows.
+     * Leaves the lock once, and waits for its release if that was the last time. The release follows the writes that
+     * are still open. If the thread leaves the write lock and keeps the read lock, other readers are admitted, and the
+     * token grows.
      *
      * @throws LockLostException if it was lost; it has been left all the same
      * @throws IllegalMonitorStateException if this thread has not entered it
@@ -174,7 +177,7 @@ public final class FencedLock implements Lock {
         hold.leave(mode);
         locks.holdsOfThread().compute(key, (same, innermost) -> innermost.remaining());
         if (hold.isLeft()) {
-            hold.release();
+            hold.release(wasHeld);
         } else if (mode == Mode.EXCLUSIVE && hold.count(mode) == 0 && !hold.isGivenUp()) {
             hold.downgrade();
         }

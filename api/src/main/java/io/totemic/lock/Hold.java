@@ -5,14 +5,19 @@
 package io.totemic.lock;
 
 import io.totemic.async.Deadline;
+import io.totemic.async.HeldLocks;
+import io.totemic.async.LockScope;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
-/** What a thread was granted, and how often it has entered each side of the lock. Used only by that thread. */
-final class Hold {
+/**
+ * What a thread was granted, and how often it has entered each side of the lock. Used only by that thread,
+ * except for {@link #standing}.
+ */
+final class Hold implements HeldLocks.OfThread {
 
     /** The longest wait for the cluster to say what has become of a grant. */
     static final Duration IN_DOUBT_MAX = Duration.ofSeconds(30);
@@ -32,6 +37,8 @@ final class Hold {
 
     /** An earlier grant that was given up, and that the thread has not left; null if there is none. */
     private Hold outer;
+
+    private volatile boolean isLeftInOrder;
 
     Hold(final LockGrant held, final Mode mode, final Hold givenUpOrNull) {
         this.held = held;
@@ -70,6 +77,7 @@ final class Hold {
 
     void enter(final Mode mode) {
         entries.merge(mode, 1, Math::addExact);
+        onTold(true);
     }
 
     void leave(final Mode mode) {
@@ -78,6 +86,28 @@ final class Hold {
 
     boolean isLeft() {
         return entries.isEmpty();
+    }
+
+    /** The thread writes nothing after a loss of which it has not been told. */
+    void onTold(final boolean isHeld) {
+        if (isHeld) {
+            held.term().addToThread(this);
+        } else {
+            held.term().removeFromThread(this);
+        }
+    }
+
+    @Override
+    public String key() {
+        return held.key();
+    }
+
+    @Override
+    public LockScope.Standing standing() {
+        if (held.isHeld() || isLeftInOrder) {
+            return LockScope.Standing.SAFE;
+        }
+        return held.isInDoubt() && !isGivenUp() ? LockScope.Standing.IN_DOUBT : LockScope.Standing.LOST;
     }
 
     /** Whether the lock was released although the thread has not left it, because the thread was told of a loss. */
@@ -114,13 +144,17 @@ final class Hold {
         return standing;
     }
 
-    /** Whether the lock is held. A doubt that does not end counts as a loss. */
+    /** Whether the lock is held, which the thread is then told. A doubt that does not end counts as a loss. */
     boolean isConfirmed() {
-        return held.isHeld() || awaitUninterruptibly(Deadline.after(IN_DOUBT_MAX)) == Standing.HELD;
+        final boolean isHeld = held.isHeld() || awaitUninterruptibly(Deadline.after(IN_DOUBT_MAX)) == Standing.HELD;
+        onTold(isHeld);
+        return isHeld;
     }
 
     /** Releases the lock, and waits until the cluster has taken note of that, or cannot. */
-    void release() {
+    void release(final boolean wasHeld) {
+        isLeftInOrder = wasHeld;
+        onTold(false);
         held.release();
         Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.whenOver());
     }

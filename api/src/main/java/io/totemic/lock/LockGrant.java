@@ -5,6 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.HeldLocks;
 import io.totemic.replicated.Place;
 import java.util.Optional;
 import java.util.concurrent.Future;
@@ -31,6 +32,10 @@ public interface LockGrant {
 
     boolean isReleased();
 
+    /** What connects this lock with the writes of its node or client. */
+    HeldLocks.Term term();
+
+    /** The lock passes on when the writes of its term are over. */
     void release();
 
     /** Completes when the cluster has taken note of the release, or cannot. */

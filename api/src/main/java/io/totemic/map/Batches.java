@@ -34,10 +34,19 @@ final class Batches<K, V> {
     /** What a function has thrown for the first entry that it could not read. */
     private UnreadableMessageException unreadable;
 
-    Batches(final BlockingMap<K, V> map) {
+    private Batches(final BlockingMap<K, V> map, final BlockingCall<K, V> call) {
         this.map = map;
-        call = map.call();
+        this.call = call;
         codec = call.codec();
+    }
+
+    /** Makes one call, and returns whether it has changed an entry. */
+    static <K, V> boolean run(final BlockingMap<K, V> map, final Consumer<Batches<K, V>> work) {
+        return map.writing(call -> {
+            final Batches<K, V> batches = new Batches<>(map, call);
+            work.accept(batches);
+            return batches.made > 0;
+        });
     }
 
     void putAll(final Map<? extends K, ? extends V> entries) {
@@ -61,12 +70,11 @@ final class Batches<K, V> {
         });
     }
 
-    /** Returns whether an entry was removed. An entry that was written since its test is tested again. */
-    boolean removeIf(final Predicate<StoredEntry<K, V>> test) {
+    /** An entry that was written since its test is tested again. */
+    void removeIf(final Predicate<StoredEntry<K, V>> test) {
         changeEach(
                 call.readInOrder().state(),
                 entry -> test.test(entry) ? codec.putOrRemove(EncodedKey.exactly(entry.bytes()), null) : null);
-        return made > 0;
     }
 
     void replaceAll(final Function<StoredEntry<K, V>, V> function) {

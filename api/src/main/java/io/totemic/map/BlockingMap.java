@@ -5,9 +5,11 @@
 package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
+import io.totemic.async.PendingWrite;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import java.time.Duration;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.Map;
@@ -17,21 +19,34 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
  * updates by a function.
  */
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
-    private final Supplier<BlockingCall<K, V>> calls;
+    private final MapStore<K, V> store;
+    private final Duration limit;
 
-    BlockingMap(final Supplier<BlockingCall<K, V>> calls) {
-        this.calls = calls;
+    /** Each call ends within {@code limit}, and within the timeout of the map. */
+    BlockingMap(final MapStore<K, V> store, final Duration limit) {
+        this.store = store;
+        this.limit = limit;
     }
 
+    /** Begins a call that only reads. */
     BlockingCall<K, V> call() {
-        return calls.get();
+        return store.blocking(limit, Optional.empty());
+    }
+
+    /** Makes a call that may write. All its requests belong to the locks that are held now. */
+    <T> T writing(final Function<BlockingCall<K, V>, T> work) {
+        final Optional<PendingWrite> write = store.heldLocks().map(locks -> Refusals.beginWrite(locks, true));
+        try {
+            return work.apply(store.blocking(limit, write));
+        } finally {
+            write.ifPresent(PendingWrite::end);
+        }
     }
 
     @Override
@@ -64,51 +79,46 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     @Override
     public V put(final K key, final V value) {
-        final BlockingCall<K, V> call = call();
-        return call.codec().formerValue(swap(call, encode(call, Write.put(key, value))));
+        return writing(call -> call.codec().formerValue(swap(call, encode(call, Write.put(key, value)))));
     }
 
     /** Like {@link #put}, without the former value. */
     void set(final K key, final V value) {
-        final BlockingCall<K, V> call = call();
-        call.write(encode(call, Write.put(key, value)));
+        writing(call -> call.write(encode(call, Write.put(key, value))));
     }
 
     @Override
     public V putIfAbsent(final K key, final V value) {
-        final BlockingCall<K, V> call = call();
-        return call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
-                ? call.codec().value(unmet.current())
-                : null;
+        return writing(
+                call -> call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
+                        ? call.codec().value(unmet.current())
+                        : null);
     }
 
     @Override
     public V replace(final K key, final V value) {
         final Write<K, V> write = Write.put(key, value).ifPresent();
-        final BlockingCall<K, V> call = call();
-        return ifStorable(call, key)
+        return writing(call -> ifStorable(call, key)
                 .map(encoded -> swap(call, encode(call, encoded, write)))
                 .map(call.codec()::formerValue)
-                .orElse(null);
+                .orElse(null));
     }
 
     @Override
     public V remove(final Object key) {
-        final BlockingCall<K, V> call = call();
-        return ifStorable(call, key)
+        return writing(call -> ifStorable(call, key)
                 .map(encoded -> swap(call, encode(call, encoded, Write.remove(cast(key)))))
                 .map(call.codec()::formerValue)
-                .orElse(null);
+                .orElse(null));
     }
 
     /** Like {@link #remove(Object)}, but returns only whether there was an entry. */
     boolean delete(final Object key) {
-        final BlockingCall<K, V> call = call();
-        return ifStorable(call, key)
+        return writing(call -> ifStorable(call, key)
                 .map(encoded -> call.write(
                         encode(call, encoded, Write.<K, V>remove(cast(key)).ifPresent())))
                 .filter(MapResult.Written.class::isInstance)
-                .isPresent();
+                .isPresent());
     }
 
     @Override
@@ -123,41 +133,42 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     /** Removes the entry if {@code value} is null. */
     private boolean replaceIfSame(final Object key, final Object expected, final V value) {
-        final BlockingCall<K, V> call = call();
-        return ifStorable(call, key)
+        return writing(call -> ifStorable(call, key)
                 .map(encoded -> call.update(
                         encoded,
                         current -> current != null && has(call, current, expected)
                                 ? Decision.of(change(call, encoded, value), true)
                                 : Decision.of(null, false)))
-                .orElse(false);
+                .orElse(false));
     }
 
     @Override
     public V compute(final K key, final BiFunction<? super K, ? super V, ? extends V> function) {
         Objects.requireNonNull(function, "function");
-        final BlockingCall<K, V> call = call();
-        final EncodedKey encoded = keyOf(call, key);
-        return call.update(encoded, current -> {
-            final V before = current == null ? null : call.codec().value(current);
-            return decision(call, encoded, current, function.apply(key, before));
+        return writing(call -> {
+            final EncodedKey encoded = keyOf(call, key);
+            return call.update(encoded, current -> {
+                final V before = current == null ? null : call.codec().value(current);
+                return decision(call, encoded, current, function.apply(key, before));
+            });
         });
     }
 
     @Override
     public V computeIfAbsent(final K key, final Function<? super K, ? extends V> function) {
         Objects.requireNonNull(function, "function");
-        final BlockingCall<K, V> call = call();
-        final EncodedKey encoded = keyOf(call, key);
-        // Readers of an entry that exists do not wait for each other.
-        final Optional<Stored> present = call.find(encoded);
-        return present.isPresent()
-                ? call.codec().value(present.get())
-                : call.update(
-                        encoded,
-                        current -> current == null
-                                ? decision(call, encoded, null, function.apply(key))
-                                : Decision.of(null, call.codec().value(current)));
+        return writing(call -> {
+            final EncodedKey encoded = keyOf(call, key);
+            // Readers of an entry that exists do not wait for each other.
+            final Optional<Stored> present = call.find(encoded);
+            return present.isPresent()
+                    ? call.codec().value(present.get())
+                    : call.update(
+                            encoded,
+                            current -> current == null
+                                    ? decision(call, encoded, null, function.apply(key))
+                                    : Decision.of(null, call.codec().value(current)));
+        });
     }
 
     private Decision<V> decision(
@@ -180,19 +191,21 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     @Override
     public void putAll(final Map<? extends K, ? extends V> entries) {
-        new Batches<>(this).putAll(entries);
+        Batches.run(this, batches -> batches.putAll(entries));
     }
 
     @Override
     public void clear() {
-        new Batches<>(this).clear();
+        Batches.run(this, Batches::clear);
     }
 
     @Override
     public void replaceAll(final BiFunction<? super K, ? super V, ? extends V> function) {
         Objects.requireNonNull(function, "function");
-        new Batches<>(this)
-                .replaceAll(entry -> Objects.requireNonNull(function.apply(entry.getKey(), entry.getValue()), "value"));
+        Batches.run(
+                this,
+                batches -> batches.replaceAll(
+                        entry -> Objects.requireNonNull(function.apply(entry.getKey(), entry.getValue()), "value")));
     }
 
     @Override

@@ -5,6 +5,8 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.HeldLocks;
+import io.totemic.async.PendingWrite;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
@@ -42,8 +44,15 @@ public interface MapStore<K, V> {
     /** The function receives null if there is no entry. */
     <T> CompletionStage<T> update(Supplier<EncodedKey> key, Function<Stored, Decision<T>> function);
 
-    /** Begins a call of a thread that waits, for no longer than the timeout of the map and than {@code limit}. */
-    BlockingCall<K, V> blocking(Duration limit);
+    /** Empty until the store knows its node. */
+    Optional<HeldLocks> heldLocks();
+
+    /**
+     * Begins a call of a thread that waits, for no longer than the timeout of the map and than {@code limit}.
+     *
+     * @param write empty if the call only reads, or if {@link #heldLocks} was empty
+     */
+    BlockingCall<K, V> blocking(Duration limit, Optional<PendingWrite> write);
 
     Subscription watch(Supplier<EncodedKey> key, Consumer<Optional<Entry<V>>> listener);
 

@@ -138,14 +138,18 @@ final class MapViews<K, V> {
         @Override
         public boolean removeIf(final Predicate<? super E> test) {
             Objects.requireNonNull(test, "test");
-            return new Batches<>(map).removeIf(entry -> test.test(element.apply(entry)));
+            return removeEntries(entry -> test.test(element.apply(entry)));
+        }
+
+        private boolean removeEntries(final Predicate<StoredEntry<K, V>> test) {
+            return Batches.run(map, batches -> batches.removeIf(test));
         }
 
         @Override
         public boolean removeAll(final Collection<?> others) {
             final Predicate<StoredEntry<K, V>> isAmong =
                     among(others, map.call().codec());
-            return new Batches<>(map).removeIf(entry -> {
+            return removeEntries(entry -> {
                 try {
                     return isAmong.test(entry);
                 } catch (final UnreadableMessageException noneOfThem) {
@@ -157,7 +161,7 @@ final class MapViews<K, V> {
         /** What this node cannot read is not removed unseen. */
         @Override
         public boolean retainAll(final Collection<?> others) {
-            return new Batches<>(map).removeIf(among(others, map.call().codec()).negate());
+            return removeEntries(among(others, map.call().codec()).negate());
         }
 
         /** Without a size, which would be that of another moment. */
@@ -193,7 +197,7 @@ final class MapViews<K, V> {
                     if (last == null) {
                         throw new IllegalStateException("next() has not been called since");
                     }
-                    map.call().write(EncodedWrites.of(last, codec.putOrRemove(last, null)));
+                    map.writing(call -> call.write(EncodedWrites.of(last, codec.putOrRemove(last, null))));
                     last = null;
                 }
             };

@@ -6,6 +6,8 @@ package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.HeldLocks;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -14,6 +16,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -49,6 +52,21 @@ public final class Refusals {
         return new NotDoneException(notDone.reason(), notDone.explanation());
     }
 
+    /** Begins a write of the current thread. Throws {@link NotDoneException} if the thread has lost a lock unawares. */
+    public static PendingWrite beginWrite(final HeldLocks locks, final boolean isBlocking) {
+        final Optional<String> lost = locks.lostByThread();
+        if (lost.isPresent()) {
+            throw new NotDoneException(
+                    Reason.REFUSED, "this thread has lost lock " + lost.get() + ": unlock it, and begin its work anew");
+        }
+        return locks.beginWriteOfThread(isBlocking);
+    }
+
+    /** The same for a write to a map that does not block. The map itself judges one that has a fence. */
+    public static PendingWrite beginWrite(final HeldLocks locks, final EncodedWrites writes) {
+        return writes.fence() == null ? beginWrite(locks, false) : locks.beginWrite();
+    }
+
     /** Runs a codec, and refuses the call if it throws. */
     public static <T> T encoded(final Supplier<T> encode) {
         try {
@@ -65,7 +83,7 @@ public final class Refusals {
                 thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown);
     }
 
-    /** Makes a call that runs a codec. If that throws, the future fails. */
+    /** Makes a call that runs a codec or begins a write. If that throws, the future fails. */
     public static <T> CompletionStage<T> unlessUnsendable(final Supplier<CompletionStage<T>> call) {
         try {
             return call.get();

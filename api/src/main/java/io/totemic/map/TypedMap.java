@@ -149,9 +149,10 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public Optional<Place> writeAndWait(final List<Write<K, V>> writes, final Duration limit) {
         final List<Write<K, V>> copy = List.copyOf(writes);
-        final BlockingCall<K, V> call = store.blocking(Deadline.checked(limit));
-        final EntryCodec<K, V> codec = call.codec();
-        return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+        return new BlockingMap<>(store, Deadline.checked(limit)).writing(call -> {
+            final EntryCodec<K, V> codec = call.codec();
+            return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+        });
     }
 
     @Override
@@ -193,7 +194,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public ConcurrentMap<K, V> asMap() {
-        return new BlockingMap<>(() -> store.blocking(ChronoUnit.FOREVER.getDuration()));
+        return new BlockingMap<>(store, ChronoUnit.FOREVER.getDuration());
     }
 
     @Override

@@ -24,7 +24,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -184,7 +183,7 @@ final class ClientLocks extends ThreadLocks {
         if (lock == null) {
             // A request that was given up may reach the node after its release.
             if (attachment.session() != null) {
-                sendRelease(status.id(), isConfirmed -> {});
+                sendRelease(status.id(), () -> {});
             }
             return;
         }
@@ -285,12 +284,17 @@ final class ClientLocks extends ThreadLocks {
     void release(final LeasedLock lock) {
         // The grant may have come after the application gave up.
         loop.heldLocks.remove(lock);
-        final Session session = lock.session;
-        refuse(lock, LockTable.Reason.NOT_SERVING, "the request was withdrawn");
-        if (lock.wasGranted()) {
-            final var unused = lock.over.thenRun(lock::onReleased);
-            session.removeUser();
+        final Runnable withdrawal = () -> refuse(lock, LockTable.Reason.NOT_SERVING, "the request was withdrawn");
+        if (!lock.wasGranted()) {
+            withdrawal.run();
+            return;
         }
+        final Session session = lock.session;
+        lock.afterWrites(() -> {
+            lock.onReleasing();
+            withdrawal.run();
+            session.removeUser();
+        });
     }
 
     private void withdraw(final LeasedLock lock, final Runnable onDone) {
@@ -299,7 +303,8 @@ final class ClientLocks extends ThreadLocks {
         lock.session = null;
         lock.isAccepted = false;
         if (session != null && session.equals(attachment.session())) {
-            confirmRelease(lock, session, () -> true, onDone);
+            // If a move interrupts the release, the next node releases the lock, because the client does not list it.
+            sendRelease(lock.id, onDone);
             return;
         }
         if (session != null) {
@@ -308,28 +313,11 @@ final class ClientLocks extends ThreadLocks {
         onDone.run();
     }
 
-    /**
-     * A move interrupts a release, which must not fail the writes that other threads have under way. So the next node
-     * confirms it. That counts only during the lease, because that node cannot tell whether the lock was lost before.
-     */
-    private void confirmRelease(
-            final LeasedLock lock, final Session session, final BooleanSupplier isInTime, final Runnable onDone) {
-        final Lane lane = releases;
-        sendRelease(lock.id, isConfirmed -> {
-            if (!isConfirmed && !lane.equals(releases) && session.equals(attachment.session()) && lock.hasLease()) {
-                confirmRelease(lock, session, lock::hasLease, onDone);
-            } else {
-                lock.isReleaseConfirmed = isConfirmed && isInTime.getAsBoolean();
-                onDone.run();
-            }
-        });
-    }
-
-    private void sendRelease(final long id, final Consumer<Boolean> onDone) {
+    private void sendRelease(final long id, final Runnable onDone) {
         if (releasing.add(id)) {
             call(releases, (session, timeoutMs) -> new Call.Release(session.id, id), result -> {
                 releasing.remove(id);
-                onDone.accept(result.answer() instanceof Answer.Done);
+                onDone.run();
             });
         }
     }
@@ -454,7 +442,6 @@ final class ClientLocks extends ThreadLocks {
     void close() {
         isClosed = true;
         List.copyOf(waiting).forEach(lock -> refuseForGood(lock, TotemicClient.CLOSED));
-        byId.values().forEach(LeasedLock::onClosing);
-        byId.values().forEach(lock -> lock.revoke(TotemicClient.CLOSED));
+        byId.values().forEach(lock -> lock.retire(TotemicClient.CLOSED));
     }
 }

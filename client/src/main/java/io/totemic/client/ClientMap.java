@@ -5,6 +5,8 @@
 package io.totemic.client;
 
 import io.totemic.PayloadCodec;
+import io.totemic.async.HeldLocks;
+import io.totemic.async.PendingWrite;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Edit;
@@ -18,6 +20,7 @@ import io.totemic.map.EntryCodec;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.map.Refusals;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
@@ -128,7 +131,10 @@ final class ClientMap<K, V> implements MapStore<K, V> {
 
     @Override
     public <T> CompletionStage<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
-        return calls.callBack(write(writes.get(), calls.terms()), result);
+        final EncodedWrites encoded = writes.get();
+        return calls.callBack(
+                calls.write(Refusals.beginWrite(calls.loop.heldLocks, encoded), terms -> write(encoded, terms)),
+                result);
     }
 
     CompletableFuture<MapResult> write(final EncodedWrites writes, final Terms terms) {
@@ -169,13 +175,20 @@ final class ClientMap<K, V> implements MapStore<K, V> {
 
     @Override
     public <T> CompletionStage<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
+        final EncodedKey encoded = key.get();
         return calls.callBack(
-                updates.add(key.get(), calls.terms(), calls.loop.transport.callbacks(), function), result -> result);
+                calls.write(terms -> updates.add(encoded, terms, calls.loop.transport.callbacks(), function)),
+                result -> result);
     }
 
     @Override
-    public BlockingCall<K, V> blocking(final Duration limit) {
-        return new RemoteCall<>(this, calls.terms(limit, true));
+    public Optional<HeldLocks> heldLocks() {
+        return Optional.of(calls.loop.heldLocks);
+    }
+
+    @Override
+    public BlockingCall<K, V> blocking(final Duration limit, final Optional<PendingWrite> write) {
+        return new RemoteCall<>(this, calls.terms(limit, true, write.orElse(PendingWrite.UNGUARDED)));
     }
 
     @Override

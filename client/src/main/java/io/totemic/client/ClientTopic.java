@@ -112,6 +112,10 @@ final class ClientTopic implements TopicStore {
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
+        return calls.callBack(calls.write(terms -> publish(key, value, terms)), place -> place);
+    }
+
+    private CompletableFuture<Place> publish(final Bytes key, final Bytes value, final Terms terms) {
         final List<Start> earlier = List.copyOf(starts);
         final CompletableFuture<Void> over = new CompletableFuture<>();
         earlier.forEach(start -> {
@@ -121,7 +125,7 @@ final class ClientTopic implements TopicStore {
                 ordered,
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
-                calls.terms(),
+                terms,
                 (session, ms) -> new Call.Publish(
                         name, calls.mayCreate(), ms, session.idForWrites(), StoredEvent.textOf(key), value),
                 answer -> {
@@ -129,7 +133,7 @@ final class ClientTopic implements TopicStore {
                     return placeOf(answer);
                 });
         final var unused = published.whenComplete((place, failure) -> over.complete(null));
-        return calls.callBack(published, place -> place);
+        return published;
     }
 
     @Override

@@ -5,6 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
@@ -70,7 +71,9 @@ final class Lane {
         private final long bytes;
         private final Terms terms;
         private final Draft draft;
-        private final LockScope scope;
+        /** Ends when the call is neither in the queue nor in flight. */
+        private final PendingWrite write;
+
         private Runnable cancelTimer;
         private boolean isInFlight;
 
@@ -84,8 +87,8 @@ final class Lane {
         private Answer.NotDone obstacle;
 
         private Pending(
-                final Kind kind, final long bytes, final Terms terms, final Draft draft, final LockScope scope) {
-            this.scope = scope;
+                final Kind kind, final long bytes, final Terms terms, final Draft draft, final PendingWrite write) {
+            this.write = write;
             this.kind = kind;
             this.bytes = bytes;
             this.terms = terms;
@@ -114,8 +117,8 @@ final class Lane {
 
     /** Safe from any thread. The future completes on the loop, and fails only if the caller cancels it. */
     CompletableFuture<Result> add(final Kind kind, final long bytes, final Terms terms, final Draft draft) {
-        final Pending call =
-                new Pending(kind, bytes, terms, draft, kind == Kind.WRITE ? terms.scope() : LockScope.NONE);
+        final Pending call = new Pending(
+                kind, bytes, terms, draft, kind == Kind.WRITE ? terms.write().request() : PendingWrite.UNGUARDED);
         loop.run(() -> admit(call));
         return call.result;
     }
@@ -244,8 +247,8 @@ final class Lane {
             call.numbering =
                     new Numbering(session, write.state(), session.attachmentTo(write.state()), session.nextNumber());
         }
-        return write.with(
-                new Call.Once(call.numbering.number, !call.scope.holdings().isEmpty()));
+        return write.with(new Call.Once(
+                call.numbering.number, !call.write.scope().holdings().isEmpty()));
     }
 
     /** Tells the attachment of a state that keeps the client waiting, since another node may serve it. */
@@ -310,7 +313,7 @@ final class Lane {
                 cancelled.add(call);
                 continue;
             }
-            final LockScope.Standing locks = call.scope.standing();
+            final LockScope.Standing locks = call.write.scope().standing();
             if (locks == LockScope.Standing.IN_DOUBT) { // The next heartbeat resumes this lane.
                 break;
             }
@@ -352,6 +355,9 @@ final class Lane {
         for (int i = 0; i < batch.size(); i++) {
             final Pending call = batch.get(i);
             call.isInFlight = false;
+            if (!queue.contains(call)) {
+                call.write.end();
+            }
             // A thread that did not wait for this write may have made the later one. Numbers rule that out.
             final boolean isOvertaken =
                     i < lastWrite && call.kind == Kind.WRITE && !call.terms.isBlocking() && call.numbering == null;
@@ -485,6 +491,9 @@ final class Lane {
         if (queue.remove(call)) {
             pendingBytes -= call.bytes;
             call.cancelTimer.run();
+        }
+        if (!call.isInFlight) {
+            call.write.end();
         }
     }
 

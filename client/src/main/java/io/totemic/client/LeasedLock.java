@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.StateName;
@@ -35,6 +36,9 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     final CompletableFuture<ThreadLocks.Outcome> outcome = new CompletableFuture<>();
     final CompletableFuture<Void> over = new CompletableFuture<>();
 
+    /** Completes when the lock may have passed on. */
+    final CompletableFuture<Void> revoked = new CompletableFuture<>();
+
     /** Why the lock was not granted. It is set before {@link #outcome} completes with a refusal. */
     volatile LockTable.Reason refusal;
 
@@ -42,7 +46,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     Session session;
     long id;
     boolean isAccepted;
-    boolean isReleaseConfirmed;
+
     String value;
     Runnable cancelTimer = () -> {};
     private int grants;
@@ -52,6 +56,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     private final AtomicBoolean isReleased = new AtomicBoolean();
     private volatile Runnable onChange = () -> {};
     private volatile Place token;
+    private volatile HeldLocks.Term term;
     private volatile long untilNs;
     private volatile int grant;
     private volatile boolean isLost;
@@ -76,7 +81,12 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     void onLease(final Answer.Lock lease, final long sentNs) {
         // The answer may have been on its way for any time, so only the moment of the call is certain.
         final long endNs = sentNs + TimeUnit.MILLISECONDS.toNanos(lease.leaseMs());
-        if (isLost || endNs - loop.nowNs() <= 0) {
+        if (revoked.isDone() || endNs - loop.nowNs() <= 0) {
+            return;
+        }
+        if (isLost) {
+            // The last writes of a holder that has retired still need the lease.
+            untilNs = endNs - untilNs > 0 ? endNs : untilNs;
             return;
         }
         token = token == null || lease.token().compareTo(token) > 0 ? lease.token() : token;
@@ -86,7 +96,8 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
             cancelTimer = loop.at(endNs, this::onLeaseOver);
         }
         if (grant == 0) {
-            if (grants == 0 && ending.get() == null) {
+            if (grants == 0) {
+                term = loop.heldLocks.beginTerm();
                 loop.heldLocks.add(this);
             }
             grant = ++grants;
@@ -114,14 +125,9 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         onChange.run();
     }
 
-    /** The client closes. That is harmless to its last writes, unless the lease has run out. */
-    void onClosing() {
+    /** The release is about to be sent. Only the blocking calls of other threads may still have this lock in scope. */
+    void onReleasing() {
         end(hasLease() ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
-    }
-
-    /** The release is over. Unless a node has confirmed it, the lock passes on at a moment that nobody can tell. */
-    void onReleased() {
-        end(isReleaseConfirmed ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
     }
 
     private void end(final LockScope.Standing how) {
@@ -140,12 +146,12 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     void revoke(final String why) {
         end(LockScope.Standing.LOST);
         retire(why);
+        revoked.complete(null);
     }
 
     /** The holder gives the lock up, and is told to stop as at a loss. Its release is still an orderly one. */
     void retire(final String why) {
         trouble = isLost ? trouble : why;
-        loop.heldLocks.remove(this);
         isLost = true;
         cancelTimer.run();
         suspend();
@@ -159,6 +165,11 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     @Override
     public Place token() {
         return token;
+    }
+
+    @Override
+    public HeldLocks.Term term() {
+        return term;
     }
 
     @Override
@@ -211,8 +222,16 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     @Override
     public Future<?> downgrade() {
         final CompletableFuture<Void> done = new CompletableFuture<>();
-        loop.run(() -> locks.downgrade(this, () -> done.complete(null)));
+        loop.run(() -> afterWrites(() -> locks.downgrade(this, () -> done.complete(null))));
         return done;
+    }
+
+    /**
+     * Has the loop run a step that lets others have this lock, once the writes under it are over. No write is given up
+     * for that, because one that was sent could still arrive. Each ends at its own timeout.
+     */
+    void afterWrites(final Runnable step) {
+        final var unused = term.openWrites().whenOver().runAfterEitherAsync(revoked, step, loop::run);
     }
 
     @Override

@@ -4,11 +4,13 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
+import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
@@ -125,7 +127,9 @@ final class StateCalls {
             final long bytes,
             final Lane.Draft draft,
             final Function<Answer, T> read) {
-        return callBack(call(lane, kind, bytes, terms(), draft, read), result -> result);
+        final Function<Terms, CompletableFuture<T>> send = terms -> call(lane, kind, bytes, terms, draft, read);
+        return Refusals.unlessUnsendable(
+                () -> callBack(kind == Lane.Kind.WRITE ? write(send) : send.apply(terms()), result -> result));
     }
 
     /** Decodes the answer where callbacks run. */
@@ -161,14 +165,25 @@ final class StateCalls {
         });
     }
 
-    /** The terms of a call that the application makes now. */
-    Terms terms() {
-        return terms(timeout, false);
+    /** Makes a write that the current thread calls now, and does not wait for. */
+    <T> CompletableFuture<T> write(final Function<Terms, CompletableFuture<T>> send) {
+        return write(Refusals.beginWrite(loop.heldLocks, false), send);
     }
 
-    Terms terms(final Duration limit, final boolean isBlocking) {
+    <T> CompletableFuture<T> write(final PendingWrite write, final Function<Terms, CompletableFuture<T>> send) {
+        final CompletableFuture<T> sent = send.apply(terms(timeout, false, write));
+        final var unused = sent.whenComplete((result, failure) -> write.end());
+        return sent;
+    }
+
+    /** The terms of a read that the application makes now. */
+    Terms terms() {
+        return terms(timeout, false, PendingWrite.UNGUARDED);
+    }
+
+    Terms terms(final Duration limit, final boolean isBlocking, final PendingWrite write) {
         final Duration shorter = limit.compareTo(timeout) < 0 ? limit : timeout;
-        return new Terms(loop.nowNs() + shorter.toNanos(), isBlocking, loop.heldLocks.scope());
+        return new Terms(loop.nowNs() + shorter.toNanos(), isBlocking, write);
     }
 
     Subscription watch(final ClientWatches.Request request, final ClientWatches.Follower follower) {

@@ -4,17 +4,17 @@
  */
 package io.totemic.client;
 
-import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 
 /**
  * The terms of a call.
  *
  * @param isBlocking whether a thread waits for the call, which is then never refused for lack of room
- * @param scope the locks that were held at the call, which guard all its writes, however late they are sent
+ * @param write has the locks that were held at the call, which guard all its writes, however late they are sent
  */
-record Terms(long deadlineNs, boolean isBlocking, LockScope scope) {
+record Terms(long deadlineNs, boolean isBlocking, PendingWrite write) {
     /** Of a call that writes nothing for the application. */
     Terms(final long deadlineNs, final boolean isBlocking) {
-        this(deadlineNs, isBlocking, LockScope.NONE);
+        this(deadlineNs, isBlocking, PendingWrite.UNGUARDED);
     }
 }

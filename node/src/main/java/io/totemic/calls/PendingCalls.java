@@ -6,6 +6,7 @@ package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -92,6 +93,8 @@ public final class PendingCalls {
         /** Where the call is counted beside those of other services; null if it is not. */
         private CallPool countedIn;
 
+        private PendingWrite write = PendingWrite.UNGUARDED;
+
         /** Completes when a blocking call has left the line; null for other calls. */
         private final CompletableFuture<Boolean> isAdmitted;
 
@@ -127,6 +130,7 @@ public final class PendingCalls {
 
         /** The same, with what to do if the caller does not get this answer. */
         public void answer(final Supplier<T> answer, final Runnable ifUnwanted) {
+            write.end();
             if (!take(this)) {
                 ifUnwanted.run();
                 return;
@@ -215,7 +219,18 @@ public final class PendingCalls {
         return call(new Reply<>(), bytes, fallback, send);
     }
 
-    /** The same, with this reply. */
+    /** The same for a write, which ends with the answer of the service, however late its callbacks run. */
+    public <T> Reply<T> write(final PendingWrite write, final long bytes, final Consumer<Call<T>> send) {
+        final Call<T> call = new Call<>(new Reply<>(), bytes, notDone(Reason.UNKNOWN), false);
+        call.write = write;
+        final boolean isAdmitted = admit(call);
+        if (!isAdmitted) {
+            write.end();
+        }
+        return sendIf(isAdmitted, call, send);
+    }
+
+    /** Like {@link #call(long, Fallback, Consumer)}, with this reply. */
     public <T> Reply<T> call(
             final Reply<T> reply, final long bytes, final Fallback<T> fallback, final Consumer<Call<T>> send) {
         final Call<T> call = new Call<>(reply, bytes, fallback, false);

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.engine;
 
+import io.totemic.async.HeldLocks;
 import io.totemic.calls.PendingCalls;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockGrant;
@@ -71,6 +72,7 @@ final class Caller implements LockGrant {
     private volatile Runnable onChange = () -> {};
     private volatile boolean isLost;
     private volatile Place token;
+    private volatile HeldLocks.Term term;
     private volatile boolean isDowngrading;
 
     /** Null unless the lock is granted. */
@@ -107,6 +109,11 @@ final class Caller implements LockGrant {
     @Override
     public Place token() {
         return token;
+    }
+
+    @Override
+    public HeldLocks.Term term() {
+        return term;
     }
 
     @Override
@@ -168,6 +175,10 @@ final class Caller implements LockGrant {
         number = requestNumber;
         // A supervisor may have restarted the table since it ended.
         hasTableEnded.set(false);
+    }
+
+    void onTerm(final HeldLocks.Term ofGrant) {
+        term = ofGrant;
     }
 
     void onTableEnded() {

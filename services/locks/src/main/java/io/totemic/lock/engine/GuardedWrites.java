@@ -6,10 +6,13 @@ package io.totemic.lock.engine;
 
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenWrites;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -24,16 +27,16 @@ final class GuardedWrites {
 
     private static final long NO_DOUBT = Long.MIN_VALUE;
 
-    /** The time in which this node holds some lock of the table without a break. */
-    private final class Term implements LockScope.Holding {
-        /** Null while the term lasts. */
+    /** The locks of the table, for as long as this node holds one of them without a break. */
+    private final class Locks implements LockScope.Holding {
+        /** Null while they are held. */
         private final AtomicReference<LockScope.Standing> outcome = new AtomicReference<>();
 
         private volatile long doubtedSinceNs = NO_DOUBT;
 
         @Override
         public LockScope.Standing standing() {
-            // The table ends a term before it confirms its remaining locks on a later ring, so this is read first.
+            // The table reports a loss before it confirms its remaining locks on a later ring, so this is read first.
             final boolean isConfirmed = isInForce.getAsBoolean();
             if (outcome.get() == null && !isConfirmed && isDoubtedTooLong()) {
                 end(LockScope.Standing.LOST);
@@ -66,7 +69,7 @@ final class GuardedWrites {
 
     private final HeldLocks ofNode;
     private final LongSupplier clock;
-    private final Set<Long> granted = new HashSet<>();
+    private final Map<Long, HeldLocks.Term> granted = new TreeMap<>();
 
     /** Those of them that have not been granted again since the table was last suspended. */
     private final Set<Long> suspended = new HashSet<>();
@@ -74,10 +77,7 @@ final class GuardedWrites {
     private volatile BooleanSupplier isInForce = () -> false;
 
     /** Null before the first grant. */
-    private Term term;
-
-    private boolean isClosing;
-    private boolean isLeaving;
+    private Locks held;
 
     GuardedWrites(final HeldLocks ofNode, final LongSupplier clock) {
         this.ofNode = ofNode;
@@ -85,22 +85,23 @@ final class GuardedWrites {
     }
 
     /** This request is granted, and its owner is about to be told. */
-    void onGranted(final long number) {
-        granted.add(number);
+    HeldLocks.Term onGranted(final long number) {
+        final HeldLocks.Term term = granted.computeIfAbsent(number, absent -> ofNode.beginTerm());
         suspended.remove(number);
-        beginTerm();
+        guardWrites();
+        return term;
     }
 
-    private void beginTerm() {
-        if (!granted.isEmpty() && (term == null || term.isOver())) {
-            term = new Term();
-            ofNode.add(term);
+    private void guardWrites() {
+        if (!granted.isEmpty() && (held == null || held.isOver())) {
+            held = new Locks();
+            ofNode.add(held);
         }
     }
 
     /** Others may be granted the locks. A holder that releases its lock now cannot know whether it still had it. */
     void onSuspended() {
-        suspended.addAll(granted);
+        suspended.addAll(granted.keySet());
         isInForce = () -> false;
     }
 
@@ -110,48 +111,32 @@ final class GuardedWrites {
             return;
         }
         isInForce = condition;
-        beginTerm();
-        if (term != null) {
-            term.doubtedSinceNs = NO_DOUBT;
+        guardWrites();
+        if (held != null) {
+            held.doubtedSinceNs = NO_DOUBT;
         }
     }
 
-    /** The table takes the locks from their holders in an orderly way. */
-    void onClosing() {
-        isClosing = true;
-    }
-
-    /** The node leaves, so its locks pass on although their holders may have open writes. */
-    void onLeaving() {
-        isLeaving = true;
-        onClosing();
-    }
-
-    /** The release of this request is about to be sent. A successor may begin before this node hears the answer. */
-    void onReleasing(final long number) {
-        if (isLeaving) {
-            onOver(number, false);
-        }
+    /** The writes that the release of this request must not overtake. */
+    OpenWrites openUnder(final long number) {
+        return granted.containsKey(number) ? granted.get(number).openWrites() : OpenWrites.NONE;
     }
 
     /** This request is over, by a release or by a loss. */
     void onOver(final long number, final boolean isLost) {
-        if (!granted.remove(number)) {
+        if (granted.remove(number) == null) {
             return;
         }
-        if (suspended.remove(number) || (isLost && !isClosing)) {
-            term.end(LockScope.Standing.LOST);
-            beginTerm();
-        } else if (isLeaving) {
-            term.end(LockScope.Standing.PASSING_ON);
-            beginTerm();
+        if (suspended.remove(number) || isLost) {
+            held.end(LockScope.Standing.LOST);
+            guardWrites();
         } else if (granted.isEmpty()) {
-            term.end(LockScope.Standing.SAFE);
+            held.end(LockScope.Standing.SAFE);
         }
     }
 
     /** The table has ended, and with it all locks that remain. */
     void close() {
-        new TreeSet<>(granted).forEach(number -> onOver(number, true));
+        List.copyOf(granted.keySet()).forEach(number -> onOver(number, true));
     }
 }

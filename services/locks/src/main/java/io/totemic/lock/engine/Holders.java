@@ -51,11 +51,16 @@ final class Holders {
 
     /**
      * All holders have been told to stop, and nothing more is granted. An actor has stopped when it has handled that
-     * message, a caller when it releases its lock.
+     * message and its writes are over, a caller when it releases its lock.
      */
-    void vacate() {
+    void vacate(final LockReplica<?, ?, ?> replica) {
         isVacating = true;
-        inUse.forEach((number, owner) -> owner.ifPresent(actor -> receipts.request(actor, () -> onOver(number))));
+        inUse.forEach((number, owner) -> owner.ifPresent(actor -> receipts.request(
+                actor,
+                () -> replica.afterWrites(number, () -> {
+                    replica.writes.onOver(number, false);
+                    onOver(number);
+                }))));
         letGoIfVacated();
     }
 

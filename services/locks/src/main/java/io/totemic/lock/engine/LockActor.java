@@ -98,11 +98,10 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 .onMessage(Acquire.class, this::onAcquire)
                 .onMessage(Release.class, m -> release(m.owner()))
                 .onMessage(Leaving.class, m -> {
-                    replica.writes.onLeaving();
                     requests.onLeaving(effects);
                     applied();
                     replica.client.send();
-                    holders.vacate();
+                    holders.vacate(replica);
                     return this;
                 })
                 .onMessage(Receipt.class, m -> {
@@ -171,12 +170,14 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private Behavior<Command> release(final ActorRef<?> owner) {
         final Long number = numbers.get(owner);
         if (number != null) {
-            replica.writes.onReleasing(number);
-            requests.onRelease(number, effects);
-            applied();
-            // A node that leaves may be waiting for this holder, and the release must go before its departure.
-            replica.client.send();
-            holders.onOver(number);
+            replica.afterWrites(number, () -> {
+                replica.writes.onOver(number, false);
+                requests.onRelease(number, effects);
+                applied();
+                // A node that leaves may be waiting for this holder, and the release must go before its departure.
+                replica.client.send();
+                holders.onOver(number);
+            });
         }
         return applied();
     }
@@ -192,7 +193,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             }
             case AGREEING -> requests.onAgreeing();
             case SUSPENDED -> {
-                replica.writes.onSuspended();
+                replica.onSuspended();
                 requests.onSuspended(effects);
             }
         }

@@ -6,6 +6,7 @@ package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenWrites;
 import io.totemic.lock.core.RoundProbe;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
@@ -27,7 +28,11 @@ import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -43,6 +48,9 @@ final class LockReplica<S, C, R> {
     /** How long a node that leaves waits until another node knows the queues. If none does, no lock is lost. */
     private static final Duration HAND_OVER = Duration.ofSeconds(2);
 
+    /** A map that does not serve must not keep the locks of its node for ever. */
+    private static final Duration WRITES_OVER_WITHIN = Duration.ofSeconds(5);
+
     sealed interface Signal<S, R> {}
 
     private record ForClient<S, R>(ReplicaClient.Signal<S, R> signal) implements Signal<S, R> {}
@@ -50,6 +58,9 @@ final class LockReplica<S, C, R> {
     private record ForWatch<S, R>(RingWatch.Signal signal) implements Signal<S, R> {}
 
     private record StoodAside<S, R>() implements Signal<S, R> {}
+
+    /** A step that lets others have a lock, and the writes for which it has waited. */
+    private record WritesOver<S, R>(OpenWrites writes, Runnable step) implements Signal<S, R> {}
 
     private record ProbeDue<S, R>() implements Signal<S, R> {}
 
@@ -61,8 +72,11 @@ final class LockReplica<S, C, R> {
     final GuardedWrites writes;
     private final Runnable onNews;
     private final RoundProbe probe = new RoundProbe();
-    private final Runnable answerProbe;
-    private final Consumer<Duration> startProbeTimer;
+    private final Consumer<Signal<S, R>> toSelf;
+    private final BiConsumer<Signal<S, R>, Duration> later;
+    private final Consumer<Object> cancelTimer;
+    private final Set<WritesOver<S, R>> awaited = new LinkedHashSet<>();
+
     private Optional<Duration> runningTick = Optional.empty();
     private Observation<S> observed;
     private View<S> view;
@@ -91,9 +105,11 @@ final class LockReplica<S, C, R> {
         watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
         writes = new GuardedWrites(NodeServices.of(node).resources().heldLocks(), () -> watch.lease()
                 .nowNs());
-        absences = new Absences(() -> self.tell(wrap.apply(new StoodAside<>())));
-        answerProbe = () -> self.tell(wrap.apply(new ProbeAnswered<>()));
-        startProbeTimer = tick -> timers.startSingleTimer(ProbeDue.class, wrap.apply(new ProbeDue<>()), tick);
+        toSelf = signal -> self.tell(wrap.apply(signal));
+        later = (signal, delay) -> timers.startSingleTimer(signal, wrap.apply(signal), delay);
+        cancelTimer = timers::cancel;
+        absences = new Absences(() -> toSelf.accept(new StoodAside<>()));
+
         final var props = DispatcherSelector.sameAsParent();
         client = new ReplicaClient<>(
                 context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
@@ -119,6 +135,10 @@ final class LockReplica<S, C, R> {
             probe.onAnswer();
         } else if (signal instanceof ProbeDue<S, R>) {
             onProbeDue();
+        } else if (signal instanceof WritesOver<S, R> over && awaited.remove(over)) {
+            cancelTimer.accept(over);
+            over.writes.giveUp();
+            over.step.run();
         }
         if (watch.standing() == RingWatch.Standing.AGREEING) {
             scheduleProbe();
@@ -130,7 +150,7 @@ final class LockReplica<S, C, R> {
         // A member with shorter timers may have joined since the running tick began.
         if (runningTick.isEmpty() || tick.compareTo(runningTick.get()) < 0) {
             runningTick = Optional.of(tick);
-            startProbeTimer.accept(tick);
+            later.accept(new ProbeDue<>(), tick);
         }
     }
 
@@ -138,7 +158,7 @@ final class LockReplica<S, C, R> {
         runningTick = Optional.empty();
         if (watch.standing() == RingWatch.Standing.AGREEING) {
             switch (probe.onTick()) {
-                case PROBE -> client.probe(answerProbe);
+                case PROBE -> client.probe(() -> toSelf.accept(new ProbeAnswered<>()));
                 case WAIT -> {}
                 case SUSPEND -> giveUpReplica();
             }
@@ -163,6 +183,29 @@ final class LockReplica<S, C, R> {
         }
         watch.onView(view);
         onNews.run();
+    }
+
+    /** Runs a step that lets others have this lock, once each write that was called under it is made or given up. */
+    void afterWrites(final long number, final Runnable step) {
+        final OpenWrites open = writes.openUnder(number);
+        if (watch.standing() == RingWatch.Standing.SUSPENDED) {
+            open.giveUp();
+        }
+        final CompletableFuture<Void> over = open.whenOver();
+        if (over.isDone()) {
+            step.run();
+            return;
+        }
+        final WritesOver<S, R> signal = new WritesOver<>(open, step);
+        awaited.add(signal);
+        later.accept(signal, WRITES_OVER_WITHIN);
+        final var unused = over.thenRun(() -> toSelf.accept(signal));
+    }
+
+    /** Others may be granted the locks, so no release waits any longer. */
+    void onSuspended() {
+        writes.onSuspended();
+        awaited.forEach(signal -> signal.writes.giveUp());
     }
 
     /** Says what the locks are worth to the writes under them. Call it when the holders have been told of all news. */

@@ -5,6 +5,7 @@
 package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
+import io.totemic.async.HeldLocks;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.PendingCalls;
@@ -222,12 +223,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         ended = Optional.of(ended.orElse(reason));
         replica.client.reception().end(reason);
         callers().forEach(Caller::onTableEnded);
-        replica.writes.onClosing();
+
         requests.onLeaving(effects);
         applyEffects();
         callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
         replica.client.send();
-        holders.vacate();
+        holders.vacate(replica);
     }
 
     private List<Caller> callers() {
@@ -248,7 +249,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Long number =
                     numbersOf.getOrDefault(release.owner(), new TreeMap<>()).get(release.key());
             if (number != null) {
-                release(number);
+                releaseAfterWrites(number);
             }
         } else if (message instanceof Answered answered) {
             onAnswered(answered);
@@ -259,12 +260,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         } else if (message instanceof AnswerDue due) {
             onAnswerDue(due.requestNumber());
         } else if (message instanceof TableSignal.Downgrade downgrade) {
-            onDowngrade(downgrade.caller());
+            replica.afterWrites(downgrade.caller().number(), () -> onDowngrade(downgrade.caller()));
         } else if (message instanceof PatienceOver over) {
             requests.onPatienceOver(over.requestNumber(), effects);
         } else if (message instanceof OwnerEnded ended) {
             List.copyOf(numbersOf.getOrDefault(ended.owner(), new TreeMap<>()).values())
-                    .forEach(number -> release(number));
+                    .forEach(this::releaseAfterWrites);
         } else if (message instanceof Compare) {
             requests.comparePostponed(effects);
         } else if (message instanceof GetState get) {
@@ -284,7 +285,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         } else if (message instanceof TableSignal.CallLeader call) {
             tellLeader(call.client());
         } else if (message instanceof Withdraw withdrawn) {
-            withdraw(withdrawn.caller());
+            if (isOpen(withdrawn.caller())) {
+                replica.afterWrites(withdrawn.caller().number(), () -> withdraw(withdrawn.caller()));
+            }
 
         } else {
             onLifeCycle(message);
@@ -319,7 +322,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             watcher = Optional.of(watching.watcher());
             show();
         } else if (message instanceof Leaving) {
-            replica.writes.onLeaving();
+
             vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
             holders.onReceipt(receipt.receipt());
@@ -331,6 +334,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 && !NodeServices.of(node).users().isLeaving()
                 && replica.client.closing().handOver()) {
             // A node that leaves keeps such locks to its end.
+            replica.writes.close();
             LOCK.warn("{}: locks pass on that were not released after the table was closed", name);
         }
     }
@@ -390,8 +394,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
+    private void releaseAfterWrites(final long number) {
+        replica.afterWrites(number, () -> release(number));
+    }
+
     private void release(final long number) {
-        replica.writes.onReleasing(number);
+        replica.writes.onOver(number, false);
         requests.onRelease(number, effects);
         holders.onOver(number);
     }
@@ -527,7 +535,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             }
             case AGREEING -> requests.onAgreeing();
             case SUSPENDED -> {
-                replica.writes.onSuspended();
+                replica.onSuspended();
                 requests.onSuspended(effects);
                 callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
             }
@@ -644,7 +652,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             forget(effect.requestNumber(), claim);
         }
         if (effect.notice() == Notice.GRANTED && !claim.isOfGuest) {
-            replica.writes.onGranted(effect.requestNumber());
+            final HeldLocks.Term term = replica.writes.onGranted(effect.requestNumber());
+            Optional.ofNullable(claim.caller).ifPresent(caller -> caller.onTerm(term));
             holders.onGranted(effect.requestNumber(), claim.owner);
         }
         if (claim.caller == null) {

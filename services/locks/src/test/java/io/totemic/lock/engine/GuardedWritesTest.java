@@ -24,7 +24,7 @@ final class GuardedWritesTest {
     void takeAWriteUnderLockOne() {
         table.onConfirmed(() -> hasLease);
         table.onGranted(1);
-        write = node.scope();
+        write = node.beginWrite().scope();
     }
 
     @Test
@@ -33,7 +33,7 @@ final class GuardedWritesTest {
         hasLease = false;
 
         assertThat(write.standing()).isEqualTo(Standing.SAFE);
-        assertThat(node.scope()).isEqualTo(LockScope.NONE);
+        assertThat(node.beginWrite().scope()).isEqualTo(LockScope.NONE);
     }
 
     @Test
@@ -62,7 +62,7 @@ final class GuardedWritesTest {
     void shouldGuardLaterWritesByTheLocksThatRemainAfterALoss() {
         table.onGranted(2);
         table.onOver(1, true);
-        final LockScope later = node.scope();
+        final LockScope later = node.beginWrite().scope();
 
         assertThat(write.standing()).isEqualTo(Standing.LOST);
         assertThat(later.standing()).isEqualTo(Standing.SAFE);
@@ -71,11 +71,11 @@ final class GuardedWritesTest {
     }
 
     @Test
-    void shouldLetTheLastWritesOfANodeThatLeavesGoAhead() {
-        table.onClosing();
-        table.onOver(1, true);
+    void shouldHaveAReleaseWaitOnlyForTheWritesOfItsOwnTerm() {
+        table.onGranted(2);
 
-        assertThat(write.standing()).isEqualTo(Standing.SAFE);
+        assertThat(table.openUnder(1).whenOver()).isNotDone();
+        assertThat(table.openUnder(2).whenOver()).isDone();
     }
 
     @Test
@@ -86,6 +86,6 @@ final class GuardedWritesTest {
         nowNs += Duration.ofSeconds(6).toNanos();
 
         assertThat(write.standing()).isEqualTo(Standing.LOST);
-        assertThat(node.scope()).isEqualTo(LockScope.NONE);
+        assertThat(node.beginWrite().scope()).isEqualTo(LockScope.NONE);
     }
 }

@@ -5,7 +5,7 @@
 package io.totemic.map.engine;
 
 import io.totemic.async.Deadline;
-import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.map.BlockingCall;
@@ -48,12 +48,12 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     private final MapCalls<K, V> calls;
     private final Deadline deadline;
-    private final Optional<LockScope> scope;
+    private final Optional<PendingWrite> write;
     private boolean hasSent;
 
-    LocalCall(final MapCalls<K, V> calls, final Duration timeout) {
+    LocalCall(final MapCalls<K, V> calls, final Duration timeout, final Optional<PendingWrite> write) {
         this.calls = calls;
-        scope = calls.scope();
+        this.write = write;
         deadline =
                 Deadline.after(Collections.max(List.of(SHORTEST, Collections.min(List.of(timeout, calls.timeout())))));
     }
@@ -111,13 +111,12 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     }
 
     private Sent<WriteOutcome> send(final EncodedWrites writes) {
-        return send(
+        return sendWrite(
                 writes.bytes(),
-                Reason.UNKNOWN,
                 (call, interest) -> new CallWrite<>(
                         () -> writes,
                         MapSignal.Writer.BLOCKING,
-                        scope,
+                        write.map(PendingWrite::scope),
                         interest,
                         outcome -> call.answer(() -> outcome)));
     }
@@ -125,11 +124,10 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     @Override
     public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
-        final Sent<T> sent = send(
+        final Sent<T> sent = sendWrite(
                 0,
-                Reason.UNKNOWN,
-                (call, interest) ->
-                        new CallUpdate<>(() -> key, scope, interest, new Update<>(call, function, steps::add)));
+                (call, interest) -> new CallUpdate<>(
+                        () -> key, write.map(PendingWrite::scope), interest, new Update<>(call, function, steps::add)));
         final Reply<T> reply = sent.reply;
         final var unused = reply.whenComplete((result, failure) -> steps.add(() -> {}));
         try {
@@ -143,6 +141,16 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
             Thread.currentThread().interrupt();
         }
         return await(sent);
+    }
+
+    /** The request may outlast this call, if that is interrupted or its time is over. */
+    private <T> Sent<T> sendWrite(
+            final long bytes, final BiFunction<PendingCalls.Call<T>, Reply<?>, Command<K, V>> message) {
+        final Sent<T> sent = send(bytes, Reason.UNKNOWN, message);
+        write.map(PendingWrite::request).ifPresent(request -> {
+            final var unused = sent.reply.whenComplete((result, failure) -> request.end());
+        });
+        return sent;
     }
 
     private <T> Sent<T> send(

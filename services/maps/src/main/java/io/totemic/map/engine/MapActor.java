@@ -6,6 +6,7 @@ package io.totemic.map.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
@@ -275,8 +276,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         interest.onAbandoned(() -> self.tell(new Withdraw<>(expiry)));
     }
 
-    private LockScope scopeOf(final Optional<LockScope> ofCaller) {
-        return ofCaller.orElseGet(services.resources().heldLocks()::scope);
+    /** Begins the write of a caller who could not do that itself. */
+    private PendingWrite beginUnless(final Optional<LockScope> ofCaller) {
+        return ofCaller.isPresent()
+                ? PendingWrite.UNGUARDED
+                : services.resources().heldLocks().beginWrite();
     }
 
     /** Returns what ends the patience of the call, as do the next four methods. */
@@ -290,7 +294,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         }
         final EncodedWrites encoded;
         try {
-            encoded = call.writes().get().under(scopeOf(call.scope()));
+            encoded = call.writes().get();
         } catch (final RuntimeException e) {
             client.accept(WriteOutcome.of(Refusals.of(e)));
             return () -> {};
@@ -303,18 +307,20 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             return () -> {};
         }
         final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
+        final PendingWrite write = beginUnless(call.scope());
+        final EncodedWrites guarded = encoded.under(call.scope().orElse(write.scope()));
         return gate.pass(
-                encoded,
+                guarded,
                 call.writer() == Writer.BLOCKING,
                 needsView,
-                onAnswered -> sender.send(encoded, null, true, call.guest(), outcome -> {
+                onAnswered -> sender.send(guarded, null, true, call.guest(), outcome -> {
+                    write.end();
                     onAnswered.run();
                     client.accept(outcome);
                 }));
     }
 
     private Runnable update(final CallUpdate<K, V> call) {
-        final LockScope scope = scopeOf(call.scope());
         final EncodedKey key;
         try {
             key = call.key().get();
@@ -322,7 +328,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             call.update().onNotDone(Refusals.of(e));
             return () -> {};
         }
-        return gate.follow(onAnswered -> updates.add(key, scope, call.update(), onAnswered));
+        final PendingWrite write = beginUnless(call.scope());
+        return gate.follow(onAnswered -> updates.add(key, call.scope().orElse(write.scope()), call.update(), () -> {
+            write.end();
+            onAnswered.run();
+        }));
     }
 
     private Runnable storeLimit(final MapSignal.CallLimit<K, V> call) {

@@ -5,7 +5,7 @@
 package io.totemic.map.engine;
 
 import io.totemic.async.HeldLocks;
-import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
@@ -92,9 +92,9 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         timeout = ofMap;
     }
 
-    /** The locks under which a call is made now. The actor may get to the call long after they are lost. */
-    Optional<LockScope> scope() {
-        return locks.map(HeldLocks::scope);
+    @Override
+    public Optional<HeldLocks> heldLocks() {
+        return locks;
     }
 
     void serveReadsFrom(final Snapshot<K, V> map, final BooleanSupplier isLatest) {
@@ -257,31 +257,36 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         return (Snapshot<K, V>) reply;
     }
 
+    /** The write begins here, because the actor may get to it long after its locks are lost. */
     @Override
     public <T> Reply<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
-        return pending.call(
-                codec == null ? 0 : writes.get().bytes(),
-                PendingCalls.notDone(Reason.UNKNOWN),
+        final Optional<EncodedWrites> encoded = codec == null ? Optional.empty() : Optional.of(writes.get());
+        final Optional<PendingWrite> write =
+                encoded.flatMap(known -> locks.map(held -> Refusals.beginWrite(held, known)));
+        return pending.write(
+                write.orElse(PendingWrite.UNGUARDED),
+                encoded.map(EncodedWrites::bytes).orElse(0L),
                 call -> actor.tell(new MapSignal.CallWrite<>(
                         writes,
                         MapSignal.Writer.FUTURE,
-                        scope(),
+                        write.map(PendingWrite::scope),
                         call.reply(),
                         outcome -> call.answer(() -> result.apply(outcome.orThrow())))));
     }
 
     @Override
     public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
-        return pending.call(
+        final Optional<PendingWrite> write = locks.map(held -> Refusals.beginWrite(held, false));
+        return pending.write(
+                write.orElse(PendingWrite.UNGUARDED),
                 0,
-                PendingCalls.<T>notDone(Reason.UNKNOWN),
-                call -> actor.tell(
-                        new MapSignal.CallUpdate<>(key, scope(), call.reply(), new Update<>(call, function, null))));
+                call -> actor.tell(new MapSignal.CallUpdate<>(
+                        key, write.map(PendingWrite::scope), call.reply(), new Update<>(call, function, null))));
     }
 
     @Override
-    public BlockingCall<K, V> blocking(final Duration limit) {
-        return new LocalCall<>(this, limit);
+    public BlockingCall<K, V> blocking(final Duration limit, final Optional<PendingWrite> write) {
+        return new LocalCall<>(this, limit, write);
     }
 
     @Override

@@ -4,6 +4,8 @@
  */
 package io.totemic.map.engine;
 
+import io.totemic.async.HeldLocks;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.map.EncodedWrites;
@@ -69,14 +71,20 @@ final class ProxyMap {
 
     CompletionStage<MapResult> write(
             final EncodedWrites writes, final Optional<GuestCall> guest, final Reply<?> interest) {
-        return calls.pending().callBlockingWithoutLimit(PendingCalls.notDone(Reason.UNKNOWN), call -> calls.actor()
-                .tell(new MapSignal.CallWrite<>(
-                        () -> writes,
-                        MapSignal.Writer.UNCOUNTED,
-                        guest.map(GuestCall::scope).or(calls::scope),
-                        interest,
-                        guest,
-                        outcome -> call.answer(outcome::orThrow))));
+        // The locks of a session that ends with this node are locks of the node.
+        final Optional<PendingWrite> write =
+                calls.heldLocks().filter(locks -> guest.isEmpty()).map(HeldLocks::beginWrite);
+        final Reply<MapResult> reply = calls.pending()
+                .callBlockingWithoutLimit(PendingCalls.notDone(Reason.UNKNOWN), call -> calls.actor()
+                        .tell(new MapSignal.CallWrite<>(
+                                () -> writes,
+                                MapSignal.Writer.UNCOUNTED,
+                                guest.map(GuestCall::scope).or(() -> write.map(PendingWrite::scope)),
+                                interest,
+                                guest,
+                                outcome -> call.answer(outcome::orThrow))));
+        final var unused = reply.whenComplete((result, failure) -> write.ifPresent(PendingWrite::end));
+        return reply;
     }
 
     CompletionStage<?> destroy(final Reply<?> interest) {

@@ -7,6 +7,7 @@ package io.totemic.replicated.engine;
 import io.totemic.UnsendableMessageException;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
@@ -128,9 +129,11 @@ final class Admission<S, C, R> {
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
         final long request = core.nextRequest();
-        scopes.add(request, locks.scope());
+        final PendingWrite write = locks.beginWrite();
+        scopes.add(request, write.scope());
         clients.addCommand(request, answer -> {
             scopes.remove(request);
+            write.end();
             client.accept(answer);
         });
         gather();
@@ -170,7 +173,7 @@ final class Admission<S, C, R> {
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {
         final ScopeCheck check = new ScopeCheck();
         for (final CallInOrder.Item<C> item : commands) {
-            if (check.standingOf(item.scope()).compareTo(LockScope.Standing.PASSING_ON) > 0) {
+            if (check.standingOf(item.scope()) != LockScope.Standing.SAFE) {
                 return false;
             }
         }

@@ -6,12 +6,14 @@ package io.totemic.replicated.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.async.HeldLocks;
+import io.totemic.async.PendingWrite;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Execute;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
@@ -30,6 +32,7 @@ import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -109,10 +112,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             if (execute.command() == null) {
                 execute.replyTo().tell(new Refused<>("the command is null"));
             } else {
-                client.add(Request.of(execute.command(), locks.scope(), execute.replyTo()::tell));
+                execute(execute.command(), execute.replyTo()::tell);
             }
         } else if (message instanceof CallExecute<S, C, R> call) {
-            client.add(Request.of(call.command(), locks.scope(), call.client()));
+            execute(call.command(), call.client());
         } else if (message instanceof ForClient<S, C, R> wrapped) {
             client.on(wrapped.signal());
         } else if (message instanceof ReadOrdered<S, C, R> read) {
@@ -148,5 +151,13 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             client.closing().handOver();
         }
         return client.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void execute(final C command, final Consumer<ReplicatedStateMachine.Answer<R>> caller) {
+        final PendingWrite write = locks.beginWrite();
+        client.add(Request.of(command, write.scope(), answer -> {
+            write.end();
+            caller.accept(answer);
+        }));
     }
 }

@@ -128,9 +128,6 @@ public final class ReplicaClient<S, C, R> {
     private long series;
     private long sentUpTo;
 
-    /** The calls up to this number have had their first chance to be sent. */
-    private long lastOffered;
-
     private int inFlight;
     private long creditBytes;
     private boolean isCheckDue;
@@ -484,7 +481,7 @@ public final class ReplicaClient<S, C, R> {
         do {
             lacksCredit = !sendCommands(heldReads.isEmpty() ? lastNumber : heldReads.element().after);
         } while (releaseReads());
-        lastOffered = lastNumber;
+
         if (!lacksCredit) {
             credit.withdraw();
         }
@@ -516,8 +513,7 @@ public final class ReplicaClient<S, C, R> {
                 later(Task.RESUME, PAUSE);
                 break;
             }
-            final Optional<Answer<R>> refusal =
-                    call.refusalOn(latest, isLate(next.getKey(), locks) ? LockScope.Standing.LOST : locks);
+            final Optional<Answer<R>> refusal = call.refusalOn(latest, locks);
             if (refusal.isPresent()) {
                 unsendable.put(next.getKey(), refusal.get());
                 continue;
@@ -539,11 +535,6 @@ public final class ReplicaClient<S, C, R> {
         }
         unsendable.forEach((number, answer) -> giveUp(number, answer, answer));
         return hasCredit;
-    }
-
-    /** A write that was held back, or is repeated, could arrive behind the first read of the next holder. */
-    private boolean isLate(final long number, final LockScope.Standing locks) {
-        return locks == LockScope.Standing.PASSING_ON && number <= lastOffered;
     }
 
     /** Locks have a reserve of their own in the budget, and so never wait for the writes to maps. */

@@ -7,6 +7,7 @@ package io.totemic.replicated.engine;
 import io.totemic.TotemicNode;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
@@ -99,9 +100,15 @@ public final class ReplicatedService<S, C, R> implements OpenState {
      * unless it was sent. A result that needs its place must contain it, because a repetition has a later one.
      */
     public CompletionStage<R> execute(final Draft<S, C> draft) {
-        return call(
-                draft.bytes(),
-                (interest, client) -> new ReplicaSignal.CallDraft<>(draft, locks.scope(), interest, client));
+        return Refusals.unlessUnsendable(() -> {
+            final PendingWrite write =
+                    draft.guest().isPresent() ? PendingWrite.UNGUARDED : Refusals.beginWrite(locks, false);
+            return calls.<R>write(
+                    write,
+                    draft.bytes(),
+                    call -> actor.tell(
+                            new ReplicaSignal.CallDraft<>(draft, write.scope(), call.reply(), clientOf(call))));
+        });
     }
 
     /** The same for a command that only finds something out, and so may outlive a lock of this node. */
@@ -183,7 +190,10 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         return calls.<T>call(
                 bytes,
                 PendingCalls.notDone(Reason.UNKNOWN),
-                call -> actor.tell(
-                        message.apply(call.reply(), answer -> call.answer(() -> Refusals.resultOf(answer, role())))));
+                call -> actor.tell(message.apply(call.reply(), clientOf(call))));
+    }
+
+    private <T> Consumer<Answer<T>> clientOf(final PendingCalls.Call<T> call) {
+        return answer -> call.answer(() -> Refusals.resultOf(answer, role()));
     }
 }

@@ -1,0 +1,62 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.async;
+
+import io.totemic.annotation.InternalApi;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A write for which the release of a lock waits, until {@link #end} is called. Safe from any thread. */
+@InternalApi
+public final class PendingWrite {
+
+    /** Of a write that was called under no lock. */
+    public static final PendingWrite UNGUARDED = new PendingWrite(LockScope.NONE, null, false);
+
+    private final LockScope scope;
+
+    /** Null if no release waits for this write. */
+    private final WriteGroup group;
+
+    private final boolean isOfCaller;
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+
+    private PendingWrite(final LockScope scope, final WriteGroup group, final boolean isOfCaller) {
+        this.scope = scope;
+        this.group = group;
+        this.isOfCaller = isOfCaller;
+    }
+
+    static PendingWrite in(final WriteGroup group) {
+        return new PendingWrite(group.scope, group, true);
+    }
+
+    /** Takes the place of this write. */
+    PendingWrite alsoUnder(final List<LockScope.Holding> locks) {
+        final List<LockScope.Holding> all = new ArrayList<>(scope.holdings());
+        all.addAll(locks);
+        return new PendingWrite(new LockScope(all), group, isOfCaller);
+    }
+
+    public LockScope scope() {
+        return scope;
+    }
+
+    /** A request for this write, which may be under way after its caller has given up, and so ends by itself. */
+    public PendingWrite request() {
+        return group == null ? this : new PendingWrite(scope, group.join() ? group : null, false);
+    }
+
+    /** The write is made, or never will be. Further calls do nothing. */
+    public void end() {
+        if (group != null && !hasEnded.getAndSet(true)) {
+            if (isOfCaller) {
+                group.onCallerGone();
+            }
+            group.leave();
+        }
+    }
+}
