@@ -17,6 +17,9 @@ import java.util.List;
  */
 final class BoundHeartbeats implements Heartbeats {
 
+    /** How long the node may hold back the answer to a heartbeat. It answers earlier to renew a lease. */
+    private static final Duration WAIT = Duration.ofSeconds(1);
+
     private final Loop loop;
     private final Attachment attachment;
     private final Session session;
