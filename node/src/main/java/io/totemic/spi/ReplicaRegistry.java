@@ -86,6 +86,7 @@ public final class ReplicaRegistry {
         private volatile List<SickNode> sick = List.of();
         private volatile List<SickNode> stalled = List.of();
         private volatile Consumer<Runnable> departureDeadline = giveUp -> {};
+        private volatile Runnable check = () -> {};
         private volatile Optional<Boolean> isDurable = Optional.empty();
         private volatile Supplier<Content> content = () -> Content.Lists.NONE;
         private volatile Supplier<List<GuestView>> guests = List::of;
@@ -115,6 +116,11 @@ public final class ReplicaRegistry {
         /** Sets what runs its argument when a node that leaves has waited long enough for this replica. */
         public void onDeparture(final Consumer<Runnable> deadline) {
             departureDeadline = deadline;
+        }
+
+        /** Sets what finds out whether this replica responds, and leads to {@link #stalled} if it does not. */
+        public void whenChecked(final Runnable action) {
+            check = action;
         }
 
         private Status status() {
@@ -261,6 +267,13 @@ public final class ReplicaRegistry {
                 .distinct()
                 .sorted(Comparator.comparing(SickNode::node).thenComparing(SickNode::symptom))
                 .toList();
+    }
+
+    /** Has the replicas of these groups show that they respond. One that does not stops counting as serving. */
+    public void check(final Set<String> groups) {
+        registrations.values().stream()
+                .filter(each -> groups.contains(each.status.group()))
+                .forEach(each -> each.check.run());
     }
 
     /** The groups whose replicas on this node do not respond. */

@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -52,6 +54,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     /** Asking all replicas for their status is too much for each tick. */
     private static final int TICKS_PER_LOOK = 5;
+
+    /** So often, the replicas on which clients depend must show that they respond. */
+    private static final int TICKS_PER_CHECK = 20;
 
     /** How long a call waits for its state to be opened. */
     private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
@@ -203,6 +208,13 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         opening.removeIf(this::tryToMake);
         watches.onTick(NodeServices.of(node).openStates().openings());
         running.onTick(nowNs);
+        if (ticks % TICKS_PER_CHECK == 0) {
+            NodeServices.of(node)
+                    .registry()
+                    .check(Stream.concat(watches.states(), running.states())
+                            .map(StateName::group)
+                            .collect(Collectors.toSet()));
+        }
         types.values().forEach(type -> type.onTick(nowNs));
         for (final ClientSession session : sessions.all()) {
 

@@ -8,6 +8,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.spi.ClientRequests;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** The calls of clients under way, with their deadlines. Part of the actor; answers come on any thread. */
 final class RunningCalls {
@@ -84,6 +86,11 @@ final class RunningCalls {
         running.stream()
                 .filter(each -> session.equals(each.call.session()))
                 .forEach(each -> each.interest.cancel(false));
+    }
+
+    /** The states for which calls are waiting. */
+    Stream<StateName> states() {
+        return running.stream().map(each -> each.call.state());
     }
 
     boolean isIdle() {

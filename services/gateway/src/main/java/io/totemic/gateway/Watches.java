@@ -89,6 +89,11 @@ final class Watches {
         }
     }
 
+    /** The open states that clients watch. */
+    Stream<StateName> states() {
+        return ofOpenStates.keySet().stream();
+    }
+
     /** The place up to which the sessions know of all changes of this state, which is being watched. */
     Place notedAt(final StateName state) {
         return byState.get(state).notedAt;

@@ -18,6 +18,7 @@ import io.totemic.replicated.engine.core.Vigil;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -67,7 +68,9 @@ final class Watchdog implements GapListener {
     /** The replica is a member of this group. Safe from any thread. */
     void onJoined(final ByteGroup joined) {
         group.complete(joined);
-        ward.absences.whenOverdue(() -> joined.port().fence(fence -> onOwnerWaiting()));
+        ward.absences.whenOverdue(() -> joined.port().fence(fence -> onWaiting(Vigil::onOwnerWaiting)));
+        ward.resources.registration().whenChecked(() -> joined.port()
+                .fence(fence -> onWaiting(Vigil::onClientsWaiting)));
     }
 
     /** Called by the replica for each message that it has handled. */
@@ -123,9 +126,9 @@ final class Watchdog implements GapListener {
         return ward.windowBytes > 0 && unacknowledgedBytes() >= ward.windowBytes;
     }
 
-    private void onOwnerWaiting() {
+    private void onWaiting(final BiConsumer<Vigil, Effects<Vigil.Effect>> input) {
         if (vigil != null && !isClosed) {
-            vigil.onOwnerWaiting(effects);
+            input.accept(vigil, effects);
             effects.drainTo(this::apply);
         }
     }

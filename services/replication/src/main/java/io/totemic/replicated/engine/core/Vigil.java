@@ -17,6 +17,8 @@ import java.util.List;
  * for the time limit, the replica stands aside, and is spared the messages of the others until it is back.
  *
  * <p>No round waits for a replica that is given a lock or a job, so such a replica is also nudged twice in each limit.
+ * Nor does a round wait for a replica whose writes a majority confirms. If clients use it, they are told to go
+ * elsewhere.
  *
  * <p>Only the replica's own node judges it, so a slow network or a pause of another node leaves nobody out. Time is
  * counted in ticks, so a pause of this whole node counts as one.
@@ -51,6 +53,7 @@ public final class Vigil {
     private boolean isStalled;
     private boolean isSaidStalled;
     private boolean isLeaving;
+    private boolean hasClients;
     private int ticksSinceProbe;
     private int ticksSinceStep;
     private long steps;
@@ -128,6 +131,12 @@ public final class Vigil {
         }
     }
 
+    /** Clients watch the replica or wait for it, and other nodes could serve them. */
+    public void onClientsWaiting(final Effects<Effect> out) {
+        hasClients = true;
+        probe(out);
+    }
+
     /** The replica must respond from now on, even while no other one waits for it. */
     public void beginLooking(final Effects<Effect> out) {
         out.add(Effect.LOOK);
@@ -185,6 +194,7 @@ public final class Vigil {
         isStepKnown = true;
         if (isAnswered) {
             isProbing = false;
+            hasClients = false;
             isAwaited = false;
             canBeSpared = false;
             isStalled = false;
@@ -219,6 +229,6 @@ public final class Vigil {
 
     /** Whether the replica has been found stalled, and has not answered since. */
     public boolean isSick() {
-        return isStalled && (isOut() || isSaidStalled);
+        return isStalled && (isOut() || isSaidStalled || hasClients);
     }
 }

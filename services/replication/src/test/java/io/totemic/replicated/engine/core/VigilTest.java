@@ -82,6 +82,20 @@ final class VigilTest {
     }
 
     @Test
+    void shouldReportAReplicaThatOnlyClientsWaitForWithoutStandingAside() {
+        vigil.onClientsWaiting(out);
+        tick(Deadlines.TICKS_PER_LIMIT - 1, 0, false);
+        assertThat(vigil.isSick()).isFalse();
+
+        tick(1, 0, false);
+        assertThat(vigil.isSick()).isTrue();
+        assertThat(verdicts()).isEmpty();
+
+        vigil.onTick(true, steps, false, out);
+        assertThat(vigil.isSick()).isFalse();
+    }
+
+    @Test
     void shouldNotBlameAReplicaThatAnswers() {
         deliver(OTHER, new ReplicaMessage.Overdue(List.of(SELF), true));
         tick(Deadlines.TICKS_PER_LIMIT - 1, 0, false);
