@@ -130,11 +130,31 @@ final class Attachment {
         // An older node refuses the fields that it does not know.
         open(
                 loop.transport.lineTo(server),
-                List.of(
-                        new Call.OpenSession(
-                                Call.VERSION, wish.name(), wish.timeout().toMillis()),
-                        new Call.OpenSession(Call.VERSION),
-                        new Call.OpenSession(null)));
+                List.of(lastingSession(), new Call.OpenSession(Call.VERSION), new Call.OpenSession(null)));
+    }
+
+    private Call lastingSession() {
+        return new Call.OpenSession(Call.VERSION, wish.name(), wish.timeout().toMillis());
+    }
+
+    /** Changes to a session that outlives its node, if all nodes can have one by now, and if that costs nothing. */
+    void tryLastingSession() {
+        final Session bound = session;
+        if (bound.version < Call.LASTING_VERSION || !bound.holdsNothing()) {
+            return;
+        }
+        final Transport.Line line = loop.transport.lineTo(server);
+        final var unused = new Exchange(loop, line, List.of(lastingSession()), OPENED_WITHIN, response -> {
+            if (!(answerOf(response) instanceof Answer.SessionOpened opened)) {
+                line.abandon();
+            } else if (Boolean.TRUE.equals(opened.resumable()) && bound.equals(session) && bound.holdsNothing()) {
+                leave("the client has changed to a session that outlives its node")
+                        .leave();
+                onOpening(line, response);
+            } else {
+                new Session(loop, server, line, opened, Optional::empty).leave();
+            }
+        });
     }
 
     private void open(final Transport.Line line, final List<Call> forms) {
@@ -294,17 +314,18 @@ final class Attachment {
         Loop.LOG.warn("Leaving {}, and losing all locks and ephemeral entries: {}", servers.get(session.server), why);
         obstacles.putIfAbsent(session.server, servers.get(session.server) + ": " + why);
         server = (session.server + 1) % servers.size();
-        leave(why);
+        leave(why).leave();
         open();
     }
 
-    private void leave(final String why) {
+    /** Returns the session that the client had, which has yet to be closed. */
+    private Session leave(final String why) {
         final Session left = session;
         heartbeats.stop();
         session = null;
         isServing = false;
         listener.onLeft(why);
-        left.leave();
+        return left;
     }
 
     /** Completes when the node has been told, which waits for the holders of locks. */
@@ -315,7 +336,7 @@ final class Attachment {
             opening.giveUp(TotemicClient.CLOSED);
             return CompletableFuture.completedFuture(null);
         }
-        leave(TotemicClient.CLOSED);
+        leave(TotemicClient.CLOSED).leaveForGood();
         return last.closed;
     }
 }

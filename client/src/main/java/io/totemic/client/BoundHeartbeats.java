@@ -20,16 +20,21 @@ final class BoundHeartbeats implements Heartbeats {
     /** How long the node may hold back the answer to a heartbeat. It answers earlier to renew a lease. */
     private static final Duration WAIT = Duration.ofSeconds(1);
 
+    /** The ring tells no client that its last older node was upgraded, so the client asks so often. */
+    private static final Duration TRIES_APART = Duration.ofSeconds(30);
+
     private final Loop loop;
     private final Attachment attachment;
     private final Session session;
     private long troubledSinceNs;
+    private long triedAtNs;
     private boolean isStopped;
 
     BoundHeartbeats(final Loop loop, final Attachment attachment, final Session session) {
         this.loop = loop;
         this.attachment = attachment;
         this.session = session;
+        triedAtNs = loop.nowNs();
     }
 
     @Override
@@ -71,6 +76,10 @@ final class BoundHeartbeats implements Heartbeats {
         if (status.serving()) {
             attachment.setServing(true);
             start();
+            if (loop.nowNs() - triedAtNs >= TRIES_APART.toNanos()) {
+                triedAtNs = loop.nowNs();
+                attachment.tryLastingSession();
+            }
         } else {
             onTrouble("the node has no quorum, or a replica that does not respond");
         }

@@ -146,15 +146,20 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 Lane.Kind.WRITE,
                 writes.bytes(),
                 terms,
-                (session, ms) -> new Call.Write(
-                        name,
-                        calls.mayCreate(),
-                        ms,
-                        session.id,
-                        edits,
-                        writes.wantsFormer(),
-                        !writes.hasChosenVersions(),
-                        Call.FenceField.of(writes.fence())),
+                (session, ms) -> {
+                    if (edits.stream().anyMatch(Edit::ephemeral)) {
+                        session.onEphemeralEntry();
+                    }
+                    return new Call.Write(
+                            name,
+                            calls.mayCreate(),
+                            ms,
+                            session.id,
+                            edits,
+                            writes.wantsFormer(),
+                            !writes.hasChosenVersions(),
+                            Call.FenceField.of(writes.fence()));
+                },
                 answer -> resultOf(answer, writes.wantsFormer()));
     }
 

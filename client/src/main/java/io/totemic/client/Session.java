@@ -28,6 +28,9 @@ import java.util.function.Consumer;
 final class Session {
 
     private static final Duration CLOSED_WITHIN = Duration.ofSeconds(2);
+    /** How long a client that closes waits for one node, before it tells the next one. */
+    private static final Duration LAST_ANSWER_WITHIN = Duration.ofSeconds(1);
+
     private static final int EXCHANGES_MAX = 8;
 
     /** The way to a node that may take the closing of a lasting session; empty while there is none. */
@@ -64,6 +67,8 @@ final class Session {
     private boolean isLeft;
     private boolean isClosing;
     private boolean hasWaitedEnough;
+    private boolean isLastOfClient;
+    private boolean hasEphemeralEntries;
 
     Session(
             final Loop loop,
@@ -177,6 +182,15 @@ final class Session {
         return users > 0;
     }
 
+    void onEphemeralEntry() {
+        hasEphemeralEntries = true;
+    }
+
+    /** Whether its end would cost the application nothing but its places in the queues for locks. */
+    boolean holdsNothing() {
+        return users == 0 && consumers.isEmpty() && !hasEphemeralEntries;
+    }
+
     /** Whether so few batches are under way that one more may have a connection. */
     boolean hasRoom() {
         return exchanges.size() < EXCHANGES_MAX;
@@ -186,6 +200,15 @@ final class Session {
         isLeft = true;
         leftAtNs = loop.nowNs();
         closeIfUnused();
+    }
+
+    /** The client closes, so no later session can take the closing of this one to another node. */
+    void leaveForGood() {
+        isLastOfClient = isLasting && !attached.isEmpty();
+        if (isLastOfClient) {
+            loop.after(LAST_ANSWER_WITHIN, () -> giveUp(TotemicClient.CLOSED));
+        }
+        leave();
     }
 
     /** Waits for no answer of the node any longer. */
@@ -207,7 +230,11 @@ final class Session {
     private void closeIfUnused() {
         if (isLeft && !isClosing && (users == 0 || hasWaitedEnough) && exchanges.isEmpty()) {
             isClosing = true;
-            close(line);
+            if (isLastOfClient) {
+                closeOnAnyNode(line, 0, 0);
+            } else {
+                close(line);
+            }
         }
     }
 
@@ -219,6 +246,26 @@ final class Session {
             closed.complete(null);
             if (isLasting && !(Attachment.answerOf(response) instanceof Answer.Done)) {
                 closeLater();
+            }
+        });
+    }
+
+    /** Asks the servers in turn, until one has closed the session, none can be reached, or the client gives up. */
+    private void closeOnAnyNode(final Transport.Line through, final int attempts, final int unreachable) {
+        final int servers = loop.transport.servers().size();
+        final List<Call> call = List.of(new Call.CloseSession(id, states()));
+        final var unused = new Exchange(loop, through, call, LAST_ANSWER_WITHIN, response -> {
+            through.abandon();
+            final boolean isHopeless = Attachment.is(response, Transport.Failure.UNREACHABLE)
+                    || Attachment.is(response, Transport.Failure.DENIED);
+            final int inVain = isHopeless ? unreachable + 1 : 0;
+            if (Attachment.answerOf(response) instanceof Answer.Done
+                    || inVain >= servers * loop.transport.nodesOfAServerMax()
+                    || loop.nowNs() - leftAtNs >= TotemicClient.CLOSED_WITHIN.toNanos()) {
+                closed.complete(null);
+            } else {
+                final int next = (server + attempts + 1) % servers;
+                loop.after(Attachment.PAUSE, () -> closeOnAnyNode(loop.transport.lineTo(next), attempts + 1, inVain));
             }
         });
     }

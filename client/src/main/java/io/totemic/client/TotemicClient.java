@@ -66,7 +66,7 @@ import java.util.function.Supplier;
 public final class TotemicClient implements Coordinator {
     static final String CLOSED = "the client is closed";
 
-    private static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
+    static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
 
     /** Passes on what happens to the session. */
     private final class Parts implements Attachment.Listener {

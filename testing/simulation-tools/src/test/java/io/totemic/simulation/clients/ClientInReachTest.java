@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.client.TotemicClient;
+import io.totemic.lock.Election;
+import io.totemic.map.SharedMap;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.NodeId;
+import io.totemic.replicated.Place;
+import io.totemic.simulation.kit.Seeds;
+import io.totemic.simulation.kit.SimulatedClient;
+import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
+import io.totemic.topic.From;
+import io.totemic.topic.Topic;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A client that can reach a serving node loses nothing, even if it does only one thing, or closes at a bad moment. */
+@Tag("full")
+@Tag("virtual")
+final class ClientInReachTest {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+    private static final Seeds THREE = Seeds.ofNodes(3)
+            .count(1)
+            .totem("token", "3000")
+            .totem("token_coefficient", "650")
+            .totem("totemic.silence", "900");
+
+    private static SharedMap<String, Long> mapOf(final SimulatedClient client) {
+        return client.totemic().map("books", String.class, Long.class);
+    }
+
+    private static Topic<Long> topicOf(final SimulatedClient client) {
+        return client.totemic().topic("news", Long.class);
+    }
+
+    private static Election lead(final SimulatedCluster cluster, final TotemicClient client) {
+        final Election election = client.election("chief");
+        cluster.runUntil(election::isLeader, LONG);
+        return election;
+    }
+
+    private static void restart(final SimulatedCluster cluster, final int node) {
+        cluster.leave(node)
+                .runFor(Duration.ofSeconds(3))
+                .start(node)
+                .awaitOneRing()
+                .runFor(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void shouldTakeAWatcherAndASubscriberFromAKeeperWhoseReplicasAreBlocked() {
+        THREE.check(cluster -> {
+            final SimulatedClient healthy =
+                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(1);
+            cluster.await(mapOf(healthy).put("limit", 1L), LONG);
+            cluster.await(topicOf(healthy).publish("", 1L), LONG);
+            final AtomicLong watched = new AtomicLong();
+            final AtomicLong heard = new AtomicLong();
+            mapOf(cluster.client(3, 1, 2))
+                    .watch("limit", entry -> watched.set(entry.orElseThrow().value()));
+            topicOf(cluster.client(3, 1, 2)).subscribe(From.oldest(), "", (place, key, value) -> heard.set(value));
+            cluster.runUntil(() -> watched.get() == 1 && heard.get() == 1, LONG).blockReplicas(3);
+
+            cluster.await(mapOf(healthy).put("limit", 2L), LONG);
+            cluster.await(topicOf(healthy).publish("", 2L), LONG);
+            cluster.runFor(SESSION_TIMEOUT);
+
+            assertThat(watched).hasValue(2);
+            assertThat(heard).hasValue(2);
+        });
+    }
+
+    /** No command is delivered to the blocked replica, because nobody else writes. */
+    @Test
+    void shouldServeTheOnlyWriterAndTheOnlyReaderOfAKeeperWhoseReplicasAreBlocked() {
+        THREE.check(cluster -> {
+            final SimulatedClient writer =
+                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(3, 1, 2);
+            final SimulatedClient reader = cluster.client(3, 1, 2);
+            cluster.await(mapOf(writer).put("limit", 1L), LONG);
+            cluster.await(mapOf(reader).get("limit"), LONG);
+            cluster.blockReplicas(3);
+
+            final var read = mapOf(reader).get("limit");
+            cluster.await(mapOf(writer).put("own", 1L), SESSION_TIMEOUT);
+
+            assertThat(cluster.await(read, Duration.ofSeconds(2))).isPresent();
+        });
+    }
+
+    @Test
+    void shouldPassAnOfficeOnIfItsClientClosesJustAfterItsKeeperHasFailed() {
+        THREE.check(cluster -> {
+            final SimulatedClient old =
+                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(LONG, 3, 1, 2);
+            lead(cluster, old.totemic());
+            final Election heir = cluster.client(1, 2, 3).totemic().election("chief");
+            cluster.runFor(Duration.ofSeconds(1)).crash(3).runFor(Duration.ofMillis(500));
+
+            cluster.await(old.totemic().closeAsync(), Duration.ofSeconds(5));
+            old.kill();
+
+            cluster.runFor(Duration.ofSeconds(2));
+            assertThat(heir.isLeader()).isTrue();
+        });
+    }
+
+    @Test
+    void shouldChangeToALastingSessionWhenAllKeepersAreUpgraded() {
+        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()));
+        THREE.check(cluster -> {
+            cluster.all().forEach(node -> cluster.act(new Action.Build(node, older)));
+            final SimulatedClient client =
+                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(2, 3, 1);
+            for (int node = 3; node >= 1; node--) {
+                restart(cluster.act(new Action.Build(NodeId.of(node), Capabilities.OWN)), node);
+            }
+            final Election election = lead(cluster.runFor(Duration.ofSeconds(35)), client.totemic());
+            final Optional<Place> token = election.token();
+
+            restart(cluster, client.node().orElseThrow().value());
+
+            assertThat(election.token()).isEqualTo(token);
+        });
+    }
+}
