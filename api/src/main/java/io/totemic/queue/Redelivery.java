@@ -10,7 +10,10 @@ import java.time.Duration;
 /** What happens to the jobs that a consumer does not acknowledge. Times are rounded up to whole seconds. */
 public final class Redelivery {
 
-    /** 30 s for a job, five attempts, and a back-off that doubles from 1 s to at most a minute. */
+    /**
+     * 30 s for a job, five attempts, and a back-off that doubles from 1 s to at most a minute. A single bad job is dead
+     * after about 25 s. While many jobs fail and none succeeds, attempts do not count.
+     */
     public static final Redelivery DEFAULT = new Redelivery(RetryPolicy.DEFAULT);
 
     /** Like {@link #DEFAULT}, but a handler may take as long as it needs; see {@link #withRenewal()}. */
@@ -19,7 +22,7 @@ public final class Redelivery {
     final RetryPolicy policy;
 
     private Redelivery(final RetryPolicy policy) {
-        this.policy = policy;
+        this.policy = policy.withAttemptsForItsTime();
     }
 
     /** A copy with another time after which a job is delivered again, although its handler still runs. */
@@ -44,9 +47,18 @@ public final class Redelivery {
         return with(new RetryPolicy(seconds, policy.maxAttempts(), policy.firstBackoff(), policy.maxBackoff()));
     }
 
-    /** A copy with another number of attempts after which a job is dead. */
+    /** A copy with another number of attempts after which a job is dead. It replaces {@link #withRetriesFor}. */
     public Redelivery withMaxAttempts(final int attempts) {
-        return with(new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), policy.maxBackoff()));
+        final var basic = new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), policy.maxBackoff());
+        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), null);
+    }
+
+    /**
+     * A copy under which a job is tried again for this time after its first attempt has begun, instead of five times. A
+     * job that fails later than that is dead, even during an outage. It replaces {@link #withMaxAttempts}.
+     */
+    public Redelivery withRetriesFor(final Duration time) {
+        return of(policy, policy.pauseAfterLoss(), policy.keepDead(), Seconds.of(time, "the time for retries"));
     }
 
     /** A copy with another pause after a handler has thrown. It doubles with each attempt, up to {@code max}. */
@@ -63,25 +75,27 @@ public final class Redelivery {
      * before. One of them may have ended the node, and would end the next one too.
      */
     public Redelivery withPauseAfterLoss(final Duration time) {
-        return of(policy, Seconds.of(time, "the pause"), policy.keepDead());
+        return of(policy, Seconds.of(time, "the pause"), policy.keepDead(), policy.retryFor());
     }
 
     /** A copy under which a job that dies with this consumer is removed after this time. By default it stays. */
     public Redelivery withDeadJobsKeptFor(final Duration time) {
-        return of(policy, policy.pauseAfterLoss(), Seconds.of(time, "the time"));
+        return of(policy, policy.pauseAfterLoss(), Seconds.of(time, "the time"), policy.retryFor());
     }
 
     private Redelivery with(final RetryPolicy basic) {
-        return of(basic, policy.pauseAfterLoss(), policy.keepDead());
+        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), policy.retryFor());
     }
 
-    private static Redelivery of(final RetryPolicy basic, final Integer pauseAfterLoss, final Integer keepDead) {
+    private static Redelivery of(
+            final RetryPolicy basic, final Integer pauseAfterLoss, final Integer keepDead, final Integer retryFor) {
         return new Redelivery(new RetryPolicy(
                 basic.ackWait(),
                 basic.maxAttempts(),
                 basic.firstBackoff(),
                 basic.maxBackoff(),
                 pauseAfterLoss,
-                keepDead));
+                keepDead,
+                retryFor));
     }
 }

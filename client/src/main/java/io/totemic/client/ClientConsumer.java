@@ -14,6 +14,7 @@ import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
+import io.totemic.queue.data.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -187,13 +188,12 @@ final class ClientConsumer {
             return attachment == 0
                     ? Optional.empty()
                     : Optional.of(new Call.KeptConsumer(
-                            calls.state.name(),
-                            number,
-                            Math.max(0, offered),
-                            own.policy(),
-                            after,
-                            jobs,
-                            own.repeats()));
+                            calls.state.name(), number, Math.max(0, offered), policy(), after, jobs, own.repeats()));
+        }
+
+        /** An older node goes by the attempts, which fill the same time. */
+        private RetryPolicy policy() {
+            return session.version < Call.RETRY_TIME_VERSION ? own.policy().withRetryTime(null) : own.policy();
         }
 
         private boolean isCurrent() {
@@ -234,7 +234,7 @@ final class ClientConsumer {
                             session.id,
                             number,
                             wanted,
-                            own.policy(),
+                            policy(),
                             own.repeats()),
                     answer -> {
                         calls.onExists();

@@ -151,7 +151,9 @@ public enum Capability {
     /**
      * Maps and queues store a limit, topics give up events when memory is short, and one command can count many ticks.
      */
-    UPKEEP(41);
+    UPKEEP(41),
+    /** What release 0.6 adds: queues outlast an outage of their handlers, and maps sweep the fences of past locks. */
+    THIRD_EDITION(42);
 
     private final int number;
 

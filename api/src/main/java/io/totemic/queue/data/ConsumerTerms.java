@@ -43,6 +43,11 @@ public record ConsumerTerms(RetryPolicy policy, List<Declaration> repeats, boole
         return of(policy.basic());
     }
 
+    /** The part that builds before 0.6 know. */
+    public ConsumerTerms withoutRetryTime() {
+        return policy.retryFor() == null ? this : new ConsumerTerms(policy.withRetryTime(null), repeats, isOfClient);
+    }
+
     public Optional<Declaration> declarationOf(final String id) {
         return repeats == null
                 ? Optional.empty()

@@ -11,9 +11,16 @@ import java.util.Objects;
  *
  * @param pauseAfterLoss how long the jobs of a lost node wait for its return; null for a minute
  * @param keepDead after how long a dead job is removed; null if it stays
+ * @param retryFor for how long after its first claim a job is tried again; null if only its attempts are limited
  */
 public record RetryPolicy(
-        int ackWait, int maxAttempts, int firstBackoff, int maxBackoff, Integer pauseAfterLoss, Integer keepDead) {
+        int ackWait,
+        int maxAttempts,
+        int firstBackoff,
+        int maxBackoff,
+        Integer pauseAfterLoss,
+        Integer keepDead,
+        Integer retryFor) {
 
     /** An {@code ackWait} that never ends, so that a claim lasts as long as the node or the session that has it. */
     public static final int UNLIMITED = Integer.MAX_VALUE;
@@ -32,6 +39,9 @@ public record RetryPolicy(
         if ((pauseAfterLoss != null && pauseAfterLoss < 0) || (keepDead != null && keepDead < 0)) {
             throw new IllegalArgumentException("pauseAfterLoss and keepDead must not be negative");
         }
+        if (retryFor != null && retryFor < 1) {
+            throw new IllegalArgumentException("retryFor is " + retryFor + " s, must be positive");
+        }
         if (firstBackoff < 0 || maxBackoff < firstBackoff) {
             throw new IllegalArgumentException("the back-off is " + firstBackoff + " to " + maxBackoff
                     + " s, must begin at 0 or more and not shrink");
@@ -40,12 +50,39 @@ public record RetryPolicy(
 
     /** With the default pause after a loss, and dead jobs that stay. */
     public RetryPolicy(final int ackWait, final int maxAttempts, final int firstBackoff, final int maxBackoff) {
-        this(ackWait, maxAttempts, firstBackoff, maxBackoff, null, null);
+        this(ackWait, maxAttempts, firstBackoff, maxBackoff, null, null, null);
     }
 
     /** The part that all builds know. */
     public RetryPolicy basic() {
         return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff);
+    }
+
+    /** With null, the part that builds before 0.6 know. */
+    public RetryPolicy withRetryTime(final Integer seconds) {
+        return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff, pauseAfterLoss, keepDead, seconds);
+    }
+
+    /** A copy with enough attempts for their back-offs to fill {@code retryFor}, which is all that older builds go by. */
+    public RetryPolicy withAttemptsForItsTime() {
+        if (retryFor == null) {
+            return this;
+        }
+        long attempts = 1;
+        long leftS = retryFor;
+        while (leftS > 0 && backoffAfter((int) attempts) < backoffAfter((int) attempts + 1)) {
+            leftS -= backoffAfter((int) attempts++);
+        }
+        final long longestS = backoffAfter((int) attempts);
+        attempts += longestS == 0 ? Integer.MAX_VALUE : (Math.max(0, leftS) + longestS - 1) / longestS;
+        return new RetryPolicy(
+                ackWait,
+                (int) Math.min(attempts, Integer.MAX_VALUE),
+                firstBackoff,
+                maxBackoff,
+                pauseAfterLoss,
+                keepDead,
+                retryFor);
     }
 
     public int ticksAfterLoss() {

@@ -79,7 +79,7 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs the version after that of the last release, and must be null unless it is used.
      */
-    int VERSION = 7;
+    int VERSION = 8;
 
     /** The first version with sessions that outlive their node, and with all that belongs to them. */
     int LASTING_VERSION = 4;
@@ -92,6 +92,9 @@ public sealed interface Call {
 
     /** The first version that can set and show the limits of a state. */
     int LIMITS_VERSION = 7;
+
+    /** The first version in which a consumer can limit its retries by time. */
+    int RETRY_TIME_VERSION = 8;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -848,6 +851,9 @@ public sealed interface Call {
 
         @Override
         public int sinceVersion() {
+            if (redelivery.retryFor() != null) {
+                return RETRY_TIME_VERSION;
+            }
             return repeats == null && redelivery.equals(redelivery.basic())
                     ? ToQueue.super.sinceVersion()
                     : JOBS_VERSION;

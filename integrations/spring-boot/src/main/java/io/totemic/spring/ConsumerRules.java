@@ -50,9 +50,7 @@ final class ConsumerRules {
                 .orElse(Collections.max(List.of(first, Duration.ofSeconds(RetryPolicy.DEFAULT.maxBackoff()))));
         try {
             Redelivery rules = Redelivery.RENEWING.withBackoff(first, max);
-            rules = get(TotemicProperties.Jobs::maxAttempts)
-                    .map(rules::withMaxAttempts)
-                    .orElse(rules);
+            rules = withLimitOfRetries(rules);
             rules = get(TotemicProperties.Jobs::timeLimit)
                     .map(rules::withRenewal)
                     .orElse(rules);
@@ -65,5 +63,21 @@ final class ConsumerRules {
         } catch (final IllegalArgumentException wrong) {
             throw new IllegalStateException(prefix + ": " + wrong.getMessage(), wrong);
         }
+    }
+
+    /** The two limits replace each other, so the properties of one queue can replace those of all. */
+    private Redelivery withLimitOfRetries(final Redelivery rules) {
+        for (final TotemicProperties.Jobs source : sources) {
+            if (source.maxAttempts() != null && source.retryFor() != null) {
+                throw new IllegalArgumentException("set either max-attempts or retry-for");
+            }
+            if (source.maxAttempts() != null) {
+                return rules.withMaxAttempts(source.maxAttempts());
+            }
+            if (source.retryFor() != null) {
+                return rules.withRetriesFor(source.retryFor());
+            }
+        }
+        return rules;
     }
 }

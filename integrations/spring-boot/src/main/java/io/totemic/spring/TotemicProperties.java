@@ -330,6 +330,7 @@ public record TotemicProperties(
      * @param timeLimit After how long a handler is taken for hung; by default never.
      * @param pauseAfterLoss How long the jobs of a lost node wait for its return; a minute by default.
      * @param keepDead After how long a dead job is removed; by default never.
+     * @param retryFor For how long a job is tried again, in place of max-attempts.
      */
     public record Jobs(
             Boolean enabled,
@@ -339,7 +340,26 @@ public record TotemicProperties(
             @DurationUnit(ChronoUnit.SECONDS) Duration maxBackoff,
             @DurationUnit(ChronoUnit.SECONDS) Duration timeLimit,
             @DurationUnit(ChronoUnit.SECONDS) Duration pauseAfterLoss,
-            @DurationUnit(ChronoUnit.SECONDS) Duration keepDead) {}
+            @DurationUnit(ChronoUnit.SECONDS) Duration keepDead,
+            @DurationUnit(ChronoUnit.SECONDS) Duration retryFor) {
+
+        /** With all properties. */
+        @ConstructorBinding
+        public Jobs {}
+
+        /** Without a time for retries. */
+        public Jobs(
+                final Boolean enabled,
+                final Integer slots,
+                final Integer maxAttempts,
+                final Duration firstBackoff,
+                final Duration maxBackoff,
+                final Duration timeLimit,
+                final Duration pauseAfterLoss,
+                final Duration keepDead) {
+            this(enabled, slots, maxAttempts, firstBackoff, maxBackoff, timeLimit, pauseAfterLoss, keepDead, null);
+        }
+    }
 
     /** Without the key and the token. */
     @Override

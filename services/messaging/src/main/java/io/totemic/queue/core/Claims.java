@@ -50,9 +50,7 @@ final class Claims {
         final StoredConsumer consumer = release(step, job, false);
         switch (how.ending()) {
             case DONE -> {
-                if (consumer.conduct().failures() > 0) {
-                    step.keep(consumer.with(consumer.conduct().afterSuccess()));
-                }
+                onDone(step, consumer);
                 step.count(Tally.DONE);
                 complete(step, job);
             }
@@ -65,6 +63,17 @@ final class Claims {
         }
         Puts.promoteFollower(step, job);
         return true;
+    }
+
+    /** If all consumers have failed for one cause, the first success lets them all go on at full speed. */
+    private static void onDone(final Step step, final StoredConsumer consumer) {
+        final boolean endsOutage = step.isInOutage() && step.consumers.sound() == 0;
+        for (final StoredConsumer each : endsOutage ? step.consumers.byId().values() : List.of(consumer)) {
+            if (each.conduct().failures() > 0) {
+                step.keep(each.with(each.conduct().afterSuccess()));
+            }
+        }
+        step.onSuccess();
     }
 
     /** The handler has done the job after its claim was taken away. That counts if nobody has claimed it since. */
@@ -101,7 +110,13 @@ final class Claims {
             // The handler was well enough to say that.
             fail(step, job, consumer, new Failure(DeadJob.Cause.FAILED, how.error(), how.retryAfterS()));
         } else {
-            fail(step, blame(step, job, consumer), consumer, new Failure(DeadJob.Cause.FAILED, how.error(), backoff));
+            final boolean isExcused = step.isInOutage() && retries(consumer);
+            final StoredJob blamed = blame(step, job, consumer);
+            fail(
+                    step,
+                    isExcused ? blamed.withAttempts(job.attempts() - 1, job.error()) : blamed,
+                    consumer,
+                    new Failure(DeadJob.Cause.FAILED, how.error(), backoff));
         }
     }
 
@@ -147,13 +162,27 @@ final class Claims {
                 : job;
     }
 
-    /** Nobody knows whether the job or the consumer is at fault, so each remembers the failure. */
+    /**
+     * Nobody knows whether the job or the consumer is at fault, so each remembers the failure. In the third edition, a
+     * job that has failed before counts against a consumer only during an outage.
+     */
     private static StoredJob blame(final Step step, final StoredJob job, final StoredConsumer consumer) {
         if (!step.isSecondEdition()) {
             return job;
         }
-        step.keep(consumer.with(consumer.conduct().afterFailure(step.tick())));
+        final boolean isNew = job.trail().failedAt().isEmpty();
+        if (isNew || step.isInOutage() || !step.isThirdEdition()) {
+            step.keep(consumer.with(consumer.conduct().afterFailure(step.tick())));
+        }
+        if (isNew && job.repetition() == null && retries(consumer)) {
+            step.onNewFailure();
+        }
         return job.with(job.trail().failedAt(consumer.conduct().since()));
+    }
+
+    /** A consumer that allows one attempt wants no job to run again, not even after an outage. */
+    private static boolean retries(final StoredConsumer consumer) {
+        return consumer.policy().maxAttempts() > 1;
     }
 
     /** Takes a job from its consumer, and returns that consumer as it is then. */
@@ -187,7 +216,10 @@ final class Claims {
         final RetryPolicy policy = consumer.policy();
         final StoredJob failed = withNeed(step, withError(step, job, failure.error), policy, failure.cause);
         step.count(Tally.FAILED);
-        if (job.attempts() >= policy.maxAttempts() && Puts.followerOf(step, job).isEmpty()) {
+        final boolean isLate =
+                job.trail().lastTick() != 0 && step.tick() >= job.trail().lastTick();
+        if ((job.attempts() >= policy.maxAttempts() || isLate)
+                && Puts.followerOf(step, job).isEmpty()) {
             bury(step, failed, policy, failure.cause);
         } else if (failure.waitTicks == 0) {
             step.keep(failed.in(Phase.READY, job.holder().readyRank()));

@@ -6,6 +6,7 @@ package io.totemic.queue.core;
 
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.RareBranch;
+import io.totemic.queue.data.RetryPolicy;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,6 +25,9 @@ final class Dispatch {
     /** The consumer for which a last attempt waits may hang. After so many ticks, any that is not failing will do. */
     private static final int PATIENCE = 300;
 
+    /** A claim under a time for retries ends within so many ticks, 17 years, because only then do ticks count. */
+    private static final int TIMED_CLAIM_MAX = RetryPolicy.UNLIMITED / 4;
+
     private Dispatch() {}
 
     static void run(final Step step, final boolean isTick) {
@@ -39,7 +43,9 @@ final class Dispatch {
             if (leastBusy == null) {
                 return;
             }
-            final StoredJob ready = step.jobs.in(Phase.READY).first();
+            final StoredJob ready = step.isInOutage() && leastBusy.conduct().isFailing()
+                    ? trialJob(step)
+                    : step.jobs.in(Phase.READY).first();
             if (ready.trail().failedAt().isEmpty()
                     && ready.trail().need() == Trail.Need.ANY
                     && mayHave(step, leastBusy, ready)) {
@@ -49,6 +55,15 @@ final class Dispatch {
                         .ifPresentOrElse(consumer -> claim(step, ready, consumer), () -> holdBack(step, ready));
             }
         }
+    }
+
+    /** What looks like an outage may be a run of bad jobs. The newest job that is untried would then end it. */
+    private static StoredJob trialJob(final Step step) {
+        return step.jobs.in(Phase.READY).descendingSet().stream()
+                .limit(Step.MOVES_MAX)
+                .filter(job -> job.trail().failedAt().isEmpty())
+                .findFirst()
+                .orElse(step.jobs.in(Phase.READY).first());
     }
 
     private static void reconsider(final Step step, final int failuresMax) {
@@ -74,13 +89,17 @@ final class Dispatch {
     }
 
     /**
-     * A failing consumer gets one job after each rest. If all are failing, the jobs may be to blame, and none rests.
+     * A failing consumer gets one job after each rest. If all are failing, a few bad jobs may be to blame, so they rest
+     * only during an outage. Before the third edition, a rest also lasts for as long as the consumer has any job.
      */
     private static boolean isResting(final Step step, final StoredConsumer consumer) {
-        return consumer.conduct().isFailing()
-                && step.consumers.sound() > 0
-                && (!consumer.claims().isEmpty()
-                        || step.tick() < consumer.conduct().restsUntil());
+        return mustRest(step, consumer)
+                && (step.tick() < consumer.conduct().restsUntil()
+                        || (!step.isThirdEdition() && !consumer.claims().isEmpty()));
+    }
+
+    private static boolean mustRest(final Step step, final StoredConsumer consumer) {
+        return consumer.conduct().isFailing() && (step.consumers.sound() > 0 || step.isInOutage());
     }
 
     private static void holdBack(final Step step, final StoredJob job) {
@@ -179,12 +198,22 @@ final class Dispatch {
                 consumer.hasRoom() && !consumer.claims().containsKey(ready.id()),
                 "job %s cannot go to a consumer that is full, or has it already",
                 ready.id());
+        final Integer retryFor = consumer.policy().retryFor();
+        final Trail trail = retryFor == null || ready.trail().lastTick() != 0
+                ? ready.trail()
+                : ready.trail().withLastTick(step.tickAfter(retryFor));
+        final int ackWait = consumer.policy().ackWait();
         final StoredJob claimed = ready.withAttempts(ready.attempts() + 1, ready.error())
-                .with(ready.trail().withLastToken(null))
+                .with(trail.withLastToken(null))
                 .claimedBy(
                         new StoredJob.Holder(consumer.id(), step.place, ready.rank()),
-                        step.tickAfter(consumer.policy().ackWait()));
+                        step.tickAfter(trail.lastTick() == 0 ? ackWait : Math.min(ackWait, TIMED_CLAIM_MAX)));
+
         step.keep(claimed);
-        step.keep(consumer.with(claimed.claim(), step.nextSequence()));
+        // The next rest begins now, because this job may run for hours. Its success ends that rest.
+        final Conduct conduct = step.isThirdEdition() && mustRest(step, consumer)
+                ? consumer.conduct().afterFailure(step.tick())
+                : consumer.conduct();
+        step.keep(consumer.with(claimed.claim(), step.nextSequence()).with(conduct));
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.RetryPolicy;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.core.Starts;
@@ -15,6 +16,7 @@ import io.totemic.replicated.engine.core.Timed;
  * @param sequence grows with everything that needs an order within one command
  * @param limitBytes the limit that the last new job has carried
  * @param tally null while the queue follows the first edition of the rules
+ * @param outage null unless the queue follows the third edition
  * @param starts only paces the ticks of this node, and is not stored
  */
 public record QueueState(
@@ -25,17 +27,31 @@ public record QueueState(
         long limitBytes,
         long tick,
         Tally tally,
+        Outage outage,
         Starts starts,
         Notices notices)
         implements Timed {
 
     public static final QueueState EMPTY = new QueueState(
-            JobTable.EMPTY, ConsumerTable.EMPTY, ClockReports.NONE, 0, 0, 0, null, Starts.NONE, Notices.NONE);
+            JobTable.EMPTY, ConsumerTable.EMPTY, ClockReports.NONE, 0, 0, 0, null, null, Starts.NONE, Notices.NONE);
 
     private static final long CLAIM_BYTES = 112;
 
     public boolean isSecondEdition() {
         return tally != null;
+    }
+
+    public boolean isThirdEdition() {
+        return outage != null;
+    }
+
+    public boolean isInOutage() {
+        return isThirdEdition() && outage.isOn();
+    }
+
+    /** These terms without what the edition of this queue cannot hold. */
+    public ConsumerTerms storable(final ConsumerTerms terms) {
+        return new Step(this, Place.NONE).storable(terms);
     }
 
     /** A claim without a limit needs no ticks. */
@@ -77,11 +93,19 @@ public record QueueState(
     /** The state as an older build gets it. The round that follows the transfer makes all replicas go back too. */
     public QueueState inFirstEdition() {
         final Step step = new Step(this, Place.NONE);
-        step.chooseEdition(false);
+        step.chooseEdition(false, false);
+        return step.toState();
+    }
+
+    /** The same for a build that knows the second edition. */
+    public QueueState beforeThirdEdition() {
+        final Step step = new Step(this, Place.NONE);
+        step.chooseEdition(isSecondEdition(), false);
         return step.toState();
     }
 
     public QueueState with(final JobTable otherJobs, final ConsumerTable otherConsumers) {
-        return new QueueState(otherJobs, otherConsumers, clocks, sequence, limitBytes, tick, tally, starts, notices);
+        return new QueueState(
+                otherJobs, otherConsumers, clocks, sequence, limitBytes, tick, tally, outage, starts, notices);
     }
 }

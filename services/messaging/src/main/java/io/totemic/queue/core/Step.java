@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.core.Starts;
 import java.util.function.Consumer;
@@ -23,6 +24,7 @@ final class Step {
     private long sequence;
     private long tick;
     private Tally tally;
+    private Outage outage;
     private Starts starts;
     private Notices notices;
 
@@ -35,21 +37,43 @@ final class Step {
         limitBytes = state.limitBytes();
         tick = state.tick();
         tally = state.tally();
+        outage = state.outage();
         starts = state.starts();
         notices = state.notices();
     }
 
     QueueState toState() {
         final ClockReports needed = jobs.needsWallClock() ? clocks : ClockReports.NONE;
-        return new QueueState(jobs, consumers, needed, sequence, limitBytes, tick, tally, starts, notices);
+        return new QueueState(jobs, consumers, needed, sequence, limitBytes, tick, tally, outage, starts, notices);
     }
 
     boolean isSecondEdition() {
         return tally != null;
     }
 
+    boolean isThirdEdition() {
+        return outage != null;
+    }
+
+    ConsumerTerms storable(final ConsumerTerms terms) {
+        if (isThirdEdition()) {
+            return terms;
+        }
+        return isSecondEdition() ? terms.withoutRetryTime() : terms.basic();
+    }
+
     /** Going back drops all that an older build cannot hold. */
-    void chooseEdition(final boolean isSecond) {
+    void chooseEdition(final boolean isSecond, final boolean isThird) {
+        if (isSecond && isThird) {
+            outage = isThirdEdition() ? outage : Outage.NONE;
+        } else if (isThirdEdition()) {
+            outage = null;
+            consumers
+                    .byId()
+                    .values()
+                    .forEach(consumer -> keep(consumer.with(consumer.terms().withoutRetryTime())));
+            jobs.byId().values().forEach(job -> keep(job.with(job.trail().withLastTick(0))));
+        }
         if (isSecond && !isSecondEdition()) {
             tally = Tally.NONE;
             consumers.byId().values().forEach(consumer -> keep(consumer.with(Conduct.from(nextSequence()))));
@@ -117,6 +141,19 @@ final class Step {
 
     void count(final Tally event) {
         tally = isSecondEdition() ? tally.plus(event) : null;
+    }
+
+    boolean isInOutage() {
+        return isThirdEdition() && outage.isOn();
+    }
+
+    /** A job has failed for the first time. */
+    void onNewFailure() {
+        outage = isThirdEdition() ? outage.afterFailure() : null;
+    }
+
+    void onSuccess() {
+        outage = isThirdEdition() ? Outage.NONE : null;
     }
 
     void notice(final Notices.Kind kind, final String job, final String detail) {

@@ -66,6 +66,10 @@ public record StoredConsumer(
         return new StoredConsumer(id, slots, isLeaving, terms, servedAt, claims, next);
     }
 
+    public StoredConsumer with(final ConsumerTerms next) {
+        return new StoredConsumer(id, slots, isLeaving, next, servedAt, claims, conduct);
+    }
+
     StoredConsumer inFirstEdition() {
         return new StoredConsumer(id, slots, isLeaving, terms.basic(), servedAt, claims, Conduct.NONE);
     }

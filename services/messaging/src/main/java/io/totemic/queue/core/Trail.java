@@ -16,8 +16,10 @@ import java.util.stream.Stream;
  * @param losses how often the process of its handler was lost
  * @param lastToken null, or that of a claim which was taken away. Its handler may still acknowledge the job
  * @param follower null, or the id under which the job waits that replaces this one
+ * @param lastTick the tick from which a failure is the last one; 0 if only the attempts are limited
  */
-public record Trail(String context, List<Long> failedAt, Need need, int losses, Place lastToken, String follower) {
+public record Trail(
+        String context, List<Long> failedAt, Need need, int losses, Place lastToken, String follower, long lastTick) {
 
     public static final Trail NONE = of("");
 
@@ -40,7 +42,7 @@ public record Trail(String context, List<Long> failedAt, Need need, int losses, 
     }
 
     private static Trail of(final String context) {
-        return new Trail(context, List.of(), Need.ANY, 0, null, null);
+        return new Trail(context, List.of(), Need.ANY, 0, null, null, 0);
     }
 
     static Trail beginningWith(final String context) {
@@ -59,22 +61,32 @@ public record Trail(String context, List<Long> failedAt, Need need, int losses, 
         final List<Long> all = Stream.concat(failedAt.stream().filter(each -> each != consumer), Stream.of(consumer))
                 .toList();
         final List<Long> latest = List.copyOf(all.subList(Math.max(0, all.size() - CONSUMERS_MAX), all.size()));
-        return new Trail(context, latest, need, losses, lastToken, follower);
+        return new Trail(context, latest, need, losses, lastToken, follower, lastTick);
     }
 
     Trail with(final Need next) {
-        return new Trail(context, failedAt, next, losses, lastToken, follower);
+        return new Trail(context, failedAt, next, losses, lastToken, follower, lastTick);
     }
 
     Trail withLosses(final int count) {
-        return new Trail(context, failedAt, need, count, lastToken, follower);
+        return new Trail(context, failedAt, need, count, lastToken, follower, lastTick);
     }
 
     Trail withLastToken(final Place token) {
-        return Objects.equals(token, lastToken) ? this : new Trail(context, failedAt, need, losses, token, follower);
+        return Objects.equals(token, lastToken)
+                ? this
+                : new Trail(context, failedAt, need, losses, token, follower, lastTick);
     }
 
     Trail withFollower(final String id) {
-        return new Trail(context, failedAt, need, losses, lastToken, id);
+        return new Trail(context, failedAt, need, losses, lastToken, id, lastTick);
+    }
+
+    public Trail withLastTick(final long tick) {
+        if (tick == lastTick) {
+            return this;
+        }
+        final Trail next = new Trail(context, failedAt, need, losses, lastToken, follower, tick);
+        return next.equals(NONE) ? NONE : next;
     }
 }

@@ -17,8 +17,8 @@ import org.pcollections.TreePMap;
 
 /**
  * One step of a queue: a command or a change of the members, and then all that has become possible by it. Stored logs
- * are replayed by these rules, so a later build must not change what they do. Each round chooses one of two editions:
- * the second, unless a member lacks it. The rows with a star belong to the second.
+ * are replayed by these rules, so a later build must not change what they do. Each round chooses the latest of three
+ * editions that all members have. The rows with a star begin with the second, and those with a plus with the third.
  *
  * <pre>
  * phase      event                                 next phase
@@ -39,6 +39,8 @@ import org.pcollections.TreePMap;
  * CLAIMED    returned, or its consumer has left    READY, and the attempt does not count
  * CLAIMED  * unreadable, and not all have tried    READY, and the attempt does not count
  * CLAIMED    failed                                DELAYED
+ * CLAIMED  + failed during an outage               DELAYED, and the attempt does not count
+ * CLAIMED  + failed after the time for retries     as after the last attempt
  * CLAIMED    its tick, or its owner is lost        READY
  * CLAIMED  * its node is lost; its client is       ORPHANED; DELAYED
  * ORPHANED * that node consumes again, or its tick READY
@@ -50,7 +52,8 @@ import org.pcollections.TreePMap;
  * any        cancel                                (none)
  * </pre>
  *
- * <p>Source: {@code docs/decisions/0113-work-queues.md} and {@code 0134-failures-of-jobs.md}.
+ * <p>Source: {@code docs/decisions/0113-work-queues.md}, {@code 0134-failures-of-jobs.md} and
+ * {@code 0148-an-outage-is-not-a-bad-job.md}.
  */
 public final class Transition {
 
@@ -93,8 +96,8 @@ public final class Transition {
     }
 
     /** Frees the jobs of all other replicas and guests, and has the clocks reported anew. */
-    public void retain(final Set<GroupMember> stayed, final boolean isSecondEdition) {
-        step.chooseEdition(isSecondEdition);
+    public void retain(final Set<GroupMember> stayed, final boolean isSecondEdition, final boolean isThirdEdition) {
+        step.chooseEdition(isSecondEdition, isThirdEdition);
         for (final StoredConsumer consumer : step.consumers.byId().values()) {
             if (!stayed.contains(consumer.id().replica())) {
                 final NodeId node = consumer.id().replica().node();
@@ -134,8 +137,7 @@ public final class Transition {
     private void offer(final ConsumerId id, final QueueCommand.Offer offer) {
         final StoredConsumer before = step.consumers.byId().get(id);
         final int takenSince = before == null ? 0 : Math.max(0, offer.seenSlots() - before.slots());
-        final ConsumerTerms terms =
-                step.isSecondEdition() ? offer.terms() : offer.terms().basic();
+        final ConsumerTerms terms = step.storable(offer.terms());
         step.keep(new StoredConsumer(
                 id,
                 Math.max(0, offer.slots() - takenSince),

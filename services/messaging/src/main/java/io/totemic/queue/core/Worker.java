@@ -88,10 +88,7 @@ public final class Worker {
         }
         isAdopting = false;
         if (!isAnnouncing) {
-            announcement(
-                            stored,
-                            state.isSecondEdition() ? terms : terms.basic(),
-                            isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
+            announcement(stored, state.storable(terms), isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
                     .ifPresent(command -> {
                         isAnnouncing = true;
                         out.announce(command);

@@ -135,7 +135,8 @@ final class LocalConsumers {
     }
 
     private static boolean needsSecondEdition(final ConsumerTerms terms) {
-        return terms.repeats() != null || !terms.policy().equals(terms.policy().basic());
+        return terms.repeats() != null
+                || !terms.policy().withRetryTime(null).equals(terms.policy().basic());
     }
 
     private void add(final QueueSignal.Consume wish) {

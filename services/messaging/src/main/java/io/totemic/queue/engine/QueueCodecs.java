@@ -68,6 +68,8 @@ import java.util.Objects;
  * added     found u8
  * accepted  found u8, if it answers a put
  * </pre>
+ *
+ * <p>The third edition appends the time for retries, i32, to an offer that has one.
  */
 final class QueueCodecs {
 
@@ -217,6 +219,9 @@ final class QueueCodecs {
             writeTerms(offer.terms(), out);
             writeList(offer.ended(), (id, to) -> to.writeUTF(id), out);
         }
+        if (offer.terms().policy().retryFor() != null) {
+            out.writeInt(offer.terms().policy().retryFor());
+        }
     }
 
     private static QueueCommand readOffer(final DataInputStream in) throws IOException {
@@ -225,15 +230,17 @@ final class QueueCodecs {
         final int seenSlots = in.readInt();
         final boolean isLeaving = in.readBoolean();
         final RetryPolicy policy = readPolicy(in);
-        return in.available() == 0
-                ? new QueueCommand.Offer(consumer, slots, seenSlots, isLeaving, ConsumerTerms.of(policy), List.of())
-                : new QueueCommand.Offer(
-                        consumer,
-                        slots,
-                        seenSlots,
-                        isLeaving,
-                        readTerms(policy, in),
-                        readList(in, item -> item.readUTF()));
+        if (in.available() == 0) {
+            return new QueueCommand.Offer(consumer, slots, seenSlots, isLeaving, ConsumerTerms.of(policy), List.of());
+        }
+        final ConsumerTerms terms = readTerms(policy, in);
+        final List<String> ended = readList(in, item -> item.readUTF());
+        return new QueueCommand.Offer(
+                consumer, slots, seenSlots, isLeaving, in.available() == 0 ? terms : withRetryTime(terms, in), ended);
+    }
+
+    static ConsumerTerms withRetryTime(final ConsumerTerms terms, final DataInputStream in) throws IOException {
+        return new ConsumerTerms(terms.policy().withRetryTime(readNumber(in)), terms.repeats(), terms.isOfClient());
     }
 
     private static void writeSettle(final List<QueueCommand.Settlement> all, final DataOutputStream out)
@@ -359,7 +366,8 @@ final class QueueCodecs {
                 basic.firstBackoff(),
                 basic.maxBackoff(),
                 readNumber(in),
-                readNumber(in));
+                readNumber(in),
+                null);
         final boolean isOfClient = in.readBoolean();
         final List<Declaration> repeats = in.readBoolean()
                 ? readList(in, item -> new Declaration(item.readUTF(), readBytes(item), item.readUTF()))

@@ -32,6 +32,7 @@ final class QueueLog {
     private int lines;
     private long leftOut;
     private int unattendedLooks;
+    private boolean isInOutage;
     private Set<String> late = Set.of();
 
     QueueLog(final String queue) {
@@ -49,6 +50,22 @@ final class QueueLog {
         notices.latest()
                 .subList(notices.latest().size() - shown, notices.latest().size())
                 .forEach(this::log);
+        if (isInOutage != state.isInOutage() && lines < LINES_IN_PERIOD) {
+            isInOutage = state.isInOutage();
+            lines++;
+            logOutage();
+        }
+    }
+
+    private void logOutage() {
+        if (isInOutage) {
+            QUEUE.warn(
+                    "Queue {}: many jobs have failed, and none has succeeded since. Until one does, a consumer that fails"
+                            + " gets only one job now and then, and attempts do not count. Look at what the handlers need",
+                    queue);
+        } else {
+            QUEUE.info("Queue {}: jobs succeed again", queue);
+        }
     }
 
     private void log(final Notices.Notice notice) {

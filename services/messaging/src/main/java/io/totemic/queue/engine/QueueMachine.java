@@ -59,7 +59,10 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values, InstantSource cloc
     @Override
     public QueueState retain(final QueueState state, final SortedSet<GroupMember> stayed, final Place place) {
         final Transition step = new Transition(state, place);
-        step.retain(stayed, stayed.contains(LogEntry.Agreed.SECOND_EDITION));
+        step.retain(
+                stayed,
+                stayed.contains(LogEntry.Agreed.SECOND_EDITION),
+                stayed.contains(LogEntry.Agreed.THIRD_EDITION));
         return step.finish();
     }
 
@@ -74,6 +77,11 @@ record QueueMachine(StateLimit limit, PayloadCodec<?> values, InstantSource cloc
     @Override
     public boolean hasEditions() {
         return true;
+    }
+
+    @Override
+    public QueueState beforeThirdEdition(final QueueState state) {
+        return state.beforeThirdEdition();
     }
 
     @Override

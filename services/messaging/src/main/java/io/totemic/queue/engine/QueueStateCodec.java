@@ -112,7 +112,8 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
             while (bytes.remainingBytes() > 0) {
                 final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
                 final StoredJob job = factsOf(value).decode(bytes.take(bytes.takeInt()));
-                if (!head.isSecondEdition() && !job.equals(job.inFirstEdition())) {
+                if ((!head.isSecondEdition() && !job.equals(job.inFirstEdition()))
+                        || (!head.isThirdEdition() && job.trail().lastTick() != 0)) {
                     throw new UnreadableMessageException("a job is of a later edition than its queue", null);
                 }
                 jobs = jobs.with(job);
@@ -146,7 +147,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
     }
 
     private static void writeHead(final QueueState state, final DataOutputStream out) throws IOException {
-        out.write(state.isSecondEdition() ? 2 : 1);
+        out.write(state.isThirdEdition() ? 3 : state.isSecondEdition() ? 2 : 1);
         out.writeInt(state.consumers().byId().size());
         for (final StoredConsumer consumer : state.consumers().byId().values()) {
             writeId(consumer.id(), out);
@@ -173,7 +174,7 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
 
     private static QueueState readHead(final DataInputStream in) throws IOException {
         final int edition = in.readByte();
-        Fields.require(edition == 1 || edition == 2, "their format is unknown");
+        Fields.require(edition >= 1 && edition <= 3, "their format is unknown");
         ConsumerTable consumers = ConsumerTable.EMPTY;
         for (int left = in.readInt(); left > 0; left--) {
             consumers = consumers.with(new StoredConsumer(
@@ -197,9 +198,10 @@ final class QueueStateCodec implements StreamingCodec<QueueState> {
                 in.readLong(),
                 in.readLong(),
                 null,
+                null,
                 Starts.NONE,
                 Notices.NONE);
-        return edition == 1 ? first : SecondEditionCodec.readHead(first, in);
+        return edition == 1 ? first : SecondEditionCodec.readHead(first, edition == 3, in);
     }
 
     private static void writeFacts(final StoredJob job, final DataOutputStream out) throws IOException {

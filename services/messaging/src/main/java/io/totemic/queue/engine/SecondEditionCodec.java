@@ -10,6 +10,7 @@ import io.totemic.queue.DeadJob;
 import io.totemic.queue.core.Conduct;
 import io.totemic.queue.core.ConsumerTable;
 import io.totemic.queue.core.Detail;
+import io.totemic.queue.core.Outage;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.Repetition;
@@ -26,8 +27,8 @@ import java.util.Objects;
 import org.pcollections.TreePSet;
 
 /**
- * What the second edition of the rules appends to the parts of a {@linkplain QueueStateCodec snapshot}. Its head has
- * format 2, so that an older build refuses it instead of replaying the log by the wrong rules. {@link QueueCodecs}
+ * What later editions of the rules append to the parts of a {@linkplain QueueStateCodec snapshot}. Its head has
+ * format 2 or 3, so that an older build refuses it instead of replaying the log by the wrong rules. {@link QueueCodecs}
  * explains the notation.
  *
  * <pre>
@@ -36,6 +37,9 @@ import org.pcollections.TreePSet;
  * facts   phase u8, rank i64, context text, list of: since i64, need u8, losses i32, has last token u8, then place,
  *         follower text?, detail; if it is repeated: former text, is declared u8, superseded text
  * detail  u8 = 0; or 1, node i32; or 2, phase u8; or 3, cause u8, instant i64, kept i32?; or 4, tick i64
+ *
+ * head 3  then failed jobs i32, and for each consumer: time for retries i32?
+ * facts   then the last tick i64, if the job has one
  * </pre>
  */
 final class SecondEditionCodec {
@@ -67,9 +71,16 @@ final class SecondEditionCodec {
             out.writeLong(consumer.conduct().restsUntil());
             Fields.writeList(consumer.conduct().overdue(), (id, to) -> to.writeUTF(id), out);
         }
+        if (state.isThirdEdition()) {
+            out.writeInt(state.outage().failedJobs());
+            for (final StoredConsumer consumer : state.consumers().byId().values()) {
+                QueueCodecs.writeNumber(consumer.policy().retryFor(), out);
+            }
+        }
     }
 
-    static QueueState readHead(final QueueState first, final DataInputStream in) throws IOException {
+    static QueueState readHead(final QueueState first, final boolean isThirdEdition, final DataInputStream in)
+            throws IOException {
         final Tally tally = new Tally(in.readLong(), in.readLong(), in.readLong(), in.readLong());
         ConsumerTable consumers = ConsumerTable.EMPTY;
         for (final StoredConsumer basic : first.consumers().byId().values()) {
@@ -82,6 +93,10 @@ final class SecondEditionCodec {
             consumers = consumers.with(new StoredConsumer(
                     basic.id(), basic.slots(), basic.isLeaving(), terms, basic.servedAt(), basic.claims(), conduct));
         }
+        final Outage outage = isThirdEdition ? new Outage(in.readInt()) : null;
+        for (final StoredConsumer consumer : isThirdEdition ? consumers.byId().values() : List.<StoredConsumer>of()) {
+            consumers = consumers.with(consumer.with(QueueCodecs.withRetryTime(consumer.terms(), in)));
+        }
         return new QueueState(
                 first.jobs(),
                 consumers,
@@ -90,6 +105,7 @@ final class SecondEditionCodec {
                 first.limitBytes(),
                 first.tick(),
                 tally,
+                outage,
                 first.starts(),
                 first.notices());
     }
@@ -113,23 +129,28 @@ final class SecondEditionCodec {
             out.writeBoolean(job.repetition().isDeclared());
             out.writeUTF(job.repetition().superseded());
         }
+        if (trail.lastTick() != 0) {
+            out.writeLong(trail.lastTick());
+        }
     }
 
     static StoredJob readFacts(final StoredJob first, final DataInputStream in) throws IOException {
         final Phase phase = QueueStateCodec.PHASES.get(in.readByte());
         final long rank = in.readLong();
-        final Trail trail = new Trail(
+        final Trail untimed = new Trail(
                 in.readUTF(),
                 Fields.readList(in, DataInputStream::readLong),
                 NEEDS.get(in.readByte()),
                 in.readInt(),
                 in.readBoolean() ? Fields.readPlace(in) : null,
-                QueueCodecs.readOptional(in));
+                QueueCodecs.readOptional(in),
+                0);
         final Detail detail = readDetail(in);
         final Repetition basic = first.repetition();
         final Repetition repetition = basic == null
                 ? null
                 : new Repetition(basic.schedule(), basic.coveredMs(), in.readUTF(), in.readBoolean(), in.readUTF());
+        final Trail trail = in.available() == 0 ? untimed : untimed.withLastTick(in.readLong());
         return new StoredJob(
                 first.id(),
                 first.value(),

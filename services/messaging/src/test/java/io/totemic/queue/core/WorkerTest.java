@@ -78,7 +78,7 @@ final class WorkerTest implements Worker.Effects {
 
     private void chooseSecondEdition() {
         final Transition round = new Transition(state, new Place(1, ++index));
-        round.retain(Set.of(SELF), true);
+        round.retain(Set.of(SELF), true, false);
         state = round.finish();
     }
 

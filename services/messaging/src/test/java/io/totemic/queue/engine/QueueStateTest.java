@@ -120,6 +120,59 @@ final class QueueStateTest {
         assertThat(checksum.getValue()).isEqualTo(807379387L);
     }
 
+    /** The same for the third edition, from which some rounds go back to the second. */
+    @Test
+    void shouldKeepTheThirdEditionAndFallBackToWhatReleaseFiveReads() {
+        final Random random = new Random(6);
+        final CRC32 checksum = new CRC32();
+        final GroupMember sender = new GroupMember(NodeId.of(1), 1);
+        final TreeSet<GroupMember> second = new TreeSet<>(Set.of(sender, LogEntry.Agreed.SECOND_EDITION));
+        final TreeSet<GroupMember> third = new TreeSet<>(second);
+        third.add(LogEntry.Agreed.THIRD_EDITION);
+        QueueState state = QueueState.EMPTY;
+        int stepsInOutage = 0;
+        for (int index = 1; index <= 6_000; index++) {
+            final Place place = new Place(1, index);
+            final QueueCommand command =
+                    failing(enriched(anyCommand(state, random, 100L * index), state, random), random);
+            final byte[] sent = QueueCodecs.COMMANDS.encode(command);
+            final QueueState loaded = MACHINE.apply(
+                            STATES.decode(STATES.encode(state)), QueueCodecs.COMMANDS.decode(sent), sender, place)
+                    .state();
+            state = MACHINE.apply(state, command, sender, place).state();
+            assertThat(STATES.encode(loaded)).isEqualTo(STATES.encode(state));
+            if (index % 100 == 1) {
+                final byte[] older = STATES.encode(MACHINE.beforeThirdEdition(state));
+                final QueueState back = MACHINE.retain(state, second, place);
+                assertThat(older[Integer.BYTES]).as("the format of the head").isLessThan((byte) 3);
+                assertThat(STATES.encode(MACHINE.retain(STATES.decode(older), second, place)))
+                        .isEqualTo(STATES.encode(back));
+                state = index % 1_000 == 901 ? back : MACHINE.retain(state, third, place);
+            }
+            assertConsistent(state);
+            stepsInOutage += state.isInOutage() ? 1 : 0;
+            List.of(sent, STATES.encode(state)).forEach(checksum::update);
+        }
+
+        assertThat(stepsInOutage).isPositive();
+        assertThat(checksum.getValue()).isEqualTo(3821401093L);
+    }
+
+    /** Few jobs succeed, and some consumers have a time for retries. */
+    private static QueueCommand failing(final QueueCommand command, final Random random) {
+        if (command instanceof QueueCommand.Settle settle && random.nextInt(40) > 0) {
+            return new QueueCommand.Settle(List.of(
+                    new QueueCommand.Settlement(settle.settlements().get(0).claim(), JobEnd.of(Ending.FAILED, ""))));
+        }
+        if (command instanceof QueueCommand.Offer offer && random.nextBoolean()) {
+            final ConsumerTerms terms = offer.terms();
+            final var timed = new ConsumerTerms(terms.policy().withRetryTime(9), terms.repeats(), terms.isOfClient());
+            return new QueueCommand.Offer(
+                    offer.consumer(), offer.slots(), offer.seenSlots(), offer.isLeaving(), timed, offer.ended());
+        }
+        return command;
+    }
+
     private static QueueState asOlderBuildReads(final QueueState state) {
         final byte[] sent = STATES.encode(MACHINE.inFirstEdition(state));
         assertThat(sent[Integer.BYTES]).as("the format of the head").isOne();
@@ -138,8 +191,8 @@ final class QueueStateTest {
                     put.sentMs());
         }
         if (command instanceof QueueCommand.Offer offer) {
-            final var policy =
-                    new RetryPolicy(1, 4, random.nextInt(2), 3, random.nextInt(3), random.nextBoolean() ? 2 : null);
+            final var policy = new RetryPolicy(
+                    1, 4, random.nextInt(2), 3, random.nextInt(3), random.nextBoolean() ? 2 : null, null);
             final var declared = new Declaration(
                     "job " + random.nextInt(2), Bytes.of(new byte[1]), "every PT" + (1 + random.nextInt(3)) + "S");
             final var terms =

@@ -84,6 +84,11 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return state;
     }
 
+    /** The state as it is sent to a build that does not know the third edition. */
+    default S beforeThirdEdition(final S state) {
+        return state;
+    }
+
     /** Whether the limit of this state is stored with it, so that all nodes know it. */
     default boolean storesLimit(final S state) {
         return false;

@@ -161,6 +161,11 @@ final class RepeatableMachine<S, C, R>
     }
 
     @Override
+    public Remembered<S, R> beforeThirdEdition(final Remembered<S, R> state) {
+        return rules == null ? state : state.withState(rules.machine().beforeThirdEdition(state.state()));
+    }
+
+    @Override
     public Remembered<S, R> inFirstEdition(final Remembered<S, R> state) {
         return rules == null ? state : state.withState(rules.machine().inFirstEdition(state.state()));
     }

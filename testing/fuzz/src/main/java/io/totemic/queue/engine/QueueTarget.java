@@ -40,8 +40,10 @@ public final class QueueTarget implements FuzzTarget {
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final GroupMember SENDER = new GroupMember(NodeId.of(1), 1);
     private static final Place PLACE = new Place(1, 1);
-    private static final QueueState SECOND =
-            MACHINE.retain(QueueState.EMPTY, new TreeSet<>(List.of(LogEntry.Agreed.SECOND_EDITION)), PLACE);
+    private static final QueueState SECOND = MACHINE.retain(
+            QueueState.EMPTY,
+            new TreeSet<>(List.of(LogEntry.Agreed.SECOND_EDITION, LogEntry.Agreed.THIRD_EDITION)),
+            PLACE);
     private static final Bytes VALUE = Bytes.of(new byte[] {1, 2});
     private static final JobClaim CLAIM = new JobClaim("a", PLACE);
     private static final List<QueueCommand> COMMANDS = List.of(
@@ -56,7 +58,7 @@ public final class QueueTarget implements FuzzTarget {
                     0,
                     false,
                     new ConsumerTerms(
-                            new RetryPolicy(1, 1, 0, 0, 2, 3),
+                            new RetryPolicy(1, 1, 0, 0, 2, 3, 4),
                             List.of(new Declaration("c", VALUE, "every PT2S")),
                             true),
                     List.of("a")),

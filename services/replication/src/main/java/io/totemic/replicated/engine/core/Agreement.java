@@ -387,6 +387,11 @@ final class Agreement {
         return admitsGuests() && capabilities.has(Capability.CONTAINED_FAILURES);
     }
 
+    /** Whether all members know the third edition, which maps have too. */
+    boolean admitsThirdEdition() {
+        return admitsSecondEdition() && capabilities.has(Capability.THIRD_EDITION);
+    }
+
     /** Whether all members know stored limits, leaps, and topics that give way. */
     boolean admitsUpkeep() {
         return admitsGuests() && capabilities.has(Capability.UPKEEP);

@@ -4,6 +4,11 @@
  */
 package io.totemic.replicated.engine.core;
 
+import static io.totemic.replicated.engine.core.LogEntry.Agreed.GUESTS;
+import static io.totemic.replicated.engine.core.LogEntry.Agreed.SECOND_EDITION;
+import static io.totemic.replicated.engine.core.LogEntry.Agreed.THIRD_EDITION;
+import static io.totemic.replicated.engine.core.LogEntry.Agreed.UPKEEP;
+
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.RareBranch;
@@ -126,9 +131,10 @@ final class CatchUp {
             return;
         }
         final Optional<Version> base = earliestBase(agreement.basesOfLagging())
-                .filter(earliest -> agreement.admitsGuests() || !tail.mayHaveGuestsAfter(earliest))
-                .filter(earliest -> agreement.admitsSecondEdition() || !tail.mayNeedSecondEditionAfter(earliest))
-                .filter(earliest -> agreement.admitsUpkeep() || !tail.mayHaveUpkeepAfter(earliest));
+                .filter(earliest -> agreement.admitsGuests() || !tail.isMarkedAfter(GUESTS, earliest))
+                .filter(earliest -> agreement.admitsSecondEdition() || !tail.isMarkedAfter(SECOND_EDITION, earliest))
+                .filter(earliest -> agreement.admitsThirdEdition() || !tail.isMarkedAfter(THIRD_EDITION, earliest))
+                .filter(earliest -> agreement.admitsUpkeep() || !tail.isMarkedAfter(UPKEEP, earliest));
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
@@ -137,6 +143,7 @@ final class CatchUp {
                     agreement.round(),
                     agreement.admitsGuests(),
                     agreement.admitsSecondEdition(),
+                    agreement.admitsThirdEdition(),
                     agreement.admitsUpkeep()));
         }
     }

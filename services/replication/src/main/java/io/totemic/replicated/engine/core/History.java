@@ -93,6 +93,9 @@ final class History {
         if (settings.hasEditions() && agreement.admitsSecondEdition()) {
             stayed.add(LogEntry.Agreed.SECOND_EDITION);
         }
+        if (settings.hasGuests() && agreement.admitsThirdEdition()) {
+            stayed.add(LogEntry.Agreed.THIRD_EDITION);
+        }
         final LogEntry.Agreed agreed =
                 new LogEntry.Agreed(version, agreement.durableReplicas(), Collections.unmodifiableSortedSet(stayed));
         catchUp.onApplied(agreed);

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  *
  * command  u8 = 1, version, member, length i32, command
  * round    u8 = 2, version, replicas i32, number of members i32, members that stayed
- *          u8 = 3 in its place if the round has chosen the second edition, so that an older build refuses the log
+ *          u8 = 3 in its place if the round has chosen the second edition, so that an older build refuses the log;
+ *          u8 = 4 if it has chosen the third one too
  * </pre>
  */
 public sealed interface LogEntry {
@@ -76,6 +77,11 @@ public sealed interface LogEntry {
         /** Is among those that stayed if all members have capability 41, so that the state keeps its limit. */
         public static final GroupMember UPKEEP = new GroupMember(NodeId.of(1), -3);
 
+        /** Is among those that stayed if all members have capability 42, so that maps and queues follow its rules. */
+        public static final GroupMember THIRD_EDITION = new GroupMember(NodeId.of(1), -4);
+
+        static final List<GroupMember> MARKS = List.of(GUESTS, SECOND_EDITION, UPKEEP, THIRD_EDITION);
+
         @Override
         public int sizeBytes() {
             return 1 + Version.BYTES + 2 * Integer.BYTES + stayed.size() * MEMBER_BYTES;
@@ -83,9 +89,16 @@ public sealed interface LogEntry {
 
         @Override
         public void encode(final ByteBuffer buffer) {
-            version.encode(buffer.put((byte) (stayed.contains(SECOND_EDITION) ? 3 : 2)));
+            version.encode(buffer.put(kind()));
             buffer.putInt(replicas).putInt(stayed.size());
             stayed.forEach(member -> put(buffer, member));
+        }
+
+        private byte kind() {
+            if (!stayed.contains(SECOND_EDITION)) {
+                return 2;
+            }
+            return (byte) (stayed.contains(THIRD_EDITION) ? 4 : 3);
         }
     }
 
@@ -126,8 +139,8 @@ public sealed interface LogEntry {
         final byte kind = bytes.take(1)[0];
         return switch (kind) {
             case 1 -> new Executed(version(bytes), member(bytes), bytes.take(bytes.takeInt()));
-            case 2, 3 -> new Agreed(version(bytes), bytes.takeInt(), members(bytes));
-            default -> throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 to 3");
+            case 2, 3, 4 -> new Agreed(version(bytes), bytes.takeInt(), members(bytes));
+            default -> throw new IllegalArgumentException("an entry has kind " + kind + ", must have 1 to 4");
         };
     }
 

@@ -4,10 +4,13 @@
  */
 package io.totemic.replicated.engine.core;
 
+import io.totemic.protocol.group.GroupMember;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -88,14 +91,8 @@ public final class LogTail {
     private long allowedBytes = BYTES_MAX;
     private long bytes;
     private boolean isShort;
-    /** The index of the last round that has kept guests. */
-    private long lastWithGuests;
-
-    /** The index of the last round that has chosen the second edition of the rules. */
-    private long lastOfSecondEdition;
-
-    /** The index of the last round that has allowed the commands of capability 41. */
-    private long lastWithUpkeep;
+    /** For each of the {@link LogEntry.Agreed#MARKS}, the index of the last round that has had it. */
+    private final Map<GroupMember, Long> lastMarked = new HashMap<>();
 
     private Version end = Version.UNKNOWN;
 
@@ -118,15 +115,12 @@ public final class LogTail {
 
     /** This entry was applied. A tail does not reach into an earlier life. */
     public void add(final LogEntry entry) {
-        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.GUESTS)) {
-            lastWithGuests = entry.version().index();
+        if (entry instanceof LogEntry.Agreed agreed) {
+            LogEntry.Agreed.MARKS.stream()
+                    .filter(agreed.stayed()::contains)
+                    .forEach(mark -> lastMarked.put(mark, entry.version().index()));
         }
-        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.SECOND_EDITION)) {
-            lastOfSecondEdition = entry.version().index();
-        }
-        if (entry instanceof LogEntry.Agreed agreed && agreed.stayed().contains(LogEntry.Agreed.UPKEEP)) {
-            lastWithUpkeep = entry.version().index();
-        }
+
         if (!end.isKnown()
                 || entry.version().life() != end.life()
                 || entry.version().index() != end.index() + 1) {
@@ -210,18 +204,8 @@ public final class LogTail {
         return begun == 0 ? List.of() : segments.stream().skip(begun - 1).toList();
     }
 
-    /** Whether a replica that has never known guests might meet their commands in the entries after this version. */
-    boolean mayHaveGuestsAfter(final Version base) {
-        return Long.compareUnsigned(lastWithGuests, base.index()) > 0;
-    }
-
-    /** Whether a replica that knows only the first edition would apply the entries after this version wrongly. */
-    boolean mayNeedSecondEditionAfter(final Version base) {
-        return Long.compareUnsigned(lastOfSecondEdition, base.index()) > 0;
-    }
-
-    /** Whether a replica without capability 41 might meet commands that it cannot read after this version. */
-    boolean mayHaveUpkeepAfter(final Version base) {
-        return Long.compareUnsigned(lastWithUpkeep, base.index()) > 0;
+    /** Whether a replica that does not know this mark might misread the entries after this version. */
+    boolean isMarkedAfter(final GroupMember mark, final Version base) {
+        return Long.compareUnsigned(lastMarked.getOrDefault(mark, 0L), base.index()) > 0;
     }
 }

@@ -129,7 +129,8 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Begin to encode the state as it is now, and pass the first chunk to {@link Replica#onChunkEncoded}. */
-    record TakeSnapshot(Round round, boolean hasGuests, boolean isSecondEdition, boolean hasUpkeep)
+    record TakeSnapshot(
+            Round round, boolean hasGuests, boolean isSecondEdition, boolean isThirdEdition, boolean hasUpkeep)
             implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
