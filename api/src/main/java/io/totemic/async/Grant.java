@@ -53,9 +53,9 @@ public final class Grant<T> extends Reply<T> {
     }
 
     @Override
-    void discountTimer() {
+    void discountDependant() {
         uses.decrementAndGet();
-        super.discountTimer();
+        super.discountDependant();
     }
 
     @Override

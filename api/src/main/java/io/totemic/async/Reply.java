@@ -92,20 +92,20 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         }
     }
 
-    /** CompletableFuture cancels its timer by a dependent stage, which is no interest in the answer. */
-    void discountTimer() {
+    /** The next dependent stage is no interest in the answer. It only logs, or cancels a timer of CompletableFuture. */
+    void discountDependant() {
         dependants.decrementAndGet();
     }
 
     @Override
     public CompletableFuture<T> orTimeout(final long timeout, final TimeUnit unit) {
-        discountTimer();
+        discountDependant();
         return super.orTimeout(timeout, unit);
     }
 
     @Override
     public CompletableFuture<T> completeOnTimeout(final T value, final long timeout, final TimeUnit unit) {
-        discountTimer();
+        discountDependant();
         return super.completeOnTimeout(value, timeout, unit);
     }
 

@@ -227,6 +227,11 @@ public final class FencedLock implements Lock {
         return hold == null ? 0 : hold.count(mode);
     }
 
+    /** The key under which this lock was requested. */
+    public String key() {
+        return key;
+    }
+
     /** Not supported. */
     @Override
     public Condition newCondition() {

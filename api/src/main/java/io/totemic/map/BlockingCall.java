@@ -10,6 +10,9 @@ import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
 /**
@@ -47,6 +50,19 @@ public interface BlockingCall<K, V> {
                             + " value");
         }
         return written.former();
+    }
+
+    /** Waits for a call that ends at a deadline of its own. An interrupt withdraws the call. */
+    static <T> T await(final CompletionStage<T> call) {
+        final CompletableFuture<T> future = call.toCompletableFuture();
+        try {
+            return future.get();
+        } catch (final InterruptedException e) {
+            future.cancel(false);
+            throw interrupted();
+        } catch (final ExecutionException e) {
+            throw rethrown(e.getCause());
+        }
     }
 
     static NotDoneException interrupted() {

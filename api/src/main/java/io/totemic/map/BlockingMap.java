@@ -7,6 +7,7 @@ package io.totemic.map;
 import io.totemic.UnsendableMessageException;
 import io.totemic.async.PendingWrite;
 import io.totemic.map.data.Change;
+import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
@@ -27,23 +30,38 @@ import java.util.function.Function;
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {
     private final MapStore<K, V> store;
     private final Duration limit;
+    private final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing;
 
     /** Each call ends within {@code limit}, and within the timeout of the map. */
     BlockingMap(final MapStore<K, V> store, final Duration limit) {
+        this(store, limit, UnaryOperator::identity);
+    }
+
+    private BlockingMap(
+            final MapStore<K, V> store,
+            final Duration limit,
+            final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing) {
         this.store = store;
         this.limit = limit;
+        this.fencing = fencing;
+    }
+
+    /** The same map, whose calls carry the fence that this gives for the calling thread. */
+    BlockingMap<K, V> fencedBy(final Supplier<Fence> fence) {
+        return new BlockingMap<>(store, limit, new Fencing<K, V>(fence)::begin);
     }
 
     /** Begins a call that only reads. */
     BlockingCall<K, V> call() {
-        return store.blocking(limit, Optional.empty());
+        return fencing.get().apply(store.blocking(limit, Optional.empty()));
     }
 
     /** Makes a call that may write. All its requests belong to the locks that are held now. */
     <T> T writing(final Function<BlockingCall<K, V>, T> work) {
+        final UnaryOperator<BlockingCall<K, V>> fenced = fencing.get();
         final Optional<PendingWrite> write = store.heldLocks().map(locks -> Refusals.beginWrite(locks, true));
         try {
-            return work.apply(store.blocking(limit, write));
+            return work.apply(fenced.apply(store.blocking(limit, write)));
         } finally {
             write.ifPresent(PendingWrite::end);
         }

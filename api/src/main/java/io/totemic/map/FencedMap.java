@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
 
 /**
@@ -18,9 +19,10 @@ import java.util.function.Function;
  * written with its own token, the calls of this one fail with {@link StaleTokenException}, however long it has paused.
  *
  * <pre>
- * FencedMap&lt;String, Long&gt; stock = map.fencedBy("stock", lock.token());
- * long left = stock.get("shoes").toCompletableFuture().join().orElseThrow().value();
- * stock.put("shoes", left - 1).toCompletableFuture().join();
+ * election.token().ifPresent(token -&gt; {
+ *     Map&lt;String, Long&gt; stock = map.fencedBy("stock", token).asMap();
+ *     stock.put("shoes", stock.get("shoes") - 1);
+ * });
  * </pre>
  *
  * <p>The calls are otherwise those of {@link SharedMap}. Calls without a token are not affected. Safe from any thread.
@@ -68,6 +70,11 @@ public final class FencedMap<K, V> {
     /** See {@link SharedMap#write}. The map notes the token even if a condition does not hold. */
     public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
         return send(List.copyOf(writes), Function.identity());
+    }
+
+    /** These calls as a map of the JDK, whose methods wait as those of {@link SharedMap#asMap()} do. */
+    public ConcurrentMap<K, V> asMap() {
+        return map.blocking().fencedBy(() -> fence);
     }
 
     private <T> CompletionStage<T> send(final List<Write<K, V>> writes, final Function<Optional<Place>, T> result) {

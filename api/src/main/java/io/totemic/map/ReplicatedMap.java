@@ -135,8 +135,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
 
     private final MapEngine.LocalStore<K, V> store;
 
-    private ReplicatedMap(final MapEngine.LocalStore<K, V> store, final Activities activities) {
-        super(store, activities);
+    private ReplicatedMap(final String name, final MapEngine.LocalStore<K, V> store, final Activities activities) {
+        super(name, store, activities);
         this.store = store;
     }
 
@@ -155,6 +155,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     public static <K, V> ReplicatedMap<K, V> open(
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
         return new ReplicatedMap<>(
+                name,
                 MapEngine.get().open(totemic, name, settings.on(totemic)),
                 totemic.services().activities());
     }
@@ -171,7 +172,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      * ones use {@link #of(ActorRef, TotemicNode, MapSettings)}.
      */
     public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
-        return new ReplicatedMap<>(MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE), new Activities());
+        return new ReplicatedMap<>(
+                actor.path().name(), MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE), new Activities());
     }
 
     /** The same, with the node and the settings of that actor. */
@@ -179,6 +181,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
             final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
         final MapEngine.Choices<K, V> choices = settings.on(node);
         return new ReplicatedMap<>(
+                actor.path().name(),
                 MapEngine.get().attach(actor, node, choices.codec(), choices.timeout()),
                 node.services().activities());
     }
@@ -226,6 +229,6 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      */
     @Override
     public CompletionStage<Done> destroy() {
-        return store.destroy();
+        return super.destroy().thenApply(erased -> Done.getInstance());
     }
 }

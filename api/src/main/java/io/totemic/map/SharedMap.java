@@ -5,6 +5,7 @@
 package io.totemic.map;
 
 import io.totemic.annotation.DoNotImplement;
+import io.totemic.lock.FencedLock;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.List;
@@ -89,15 +90,16 @@ public interface SharedMap<K, V> extends AutoCloseable {
      * This map for the holder of a lock or an office. Once a later holder has read or written through such a view with
      * the same name, the map refuses the calls of this one. Making the view sends nothing.
      *
-     * @param name of the fence, 1 to 1 024 bytes. Use one name for each lock, such as the key of the lock
+     * @param name of the fence, 1 to 1 024 bytes. Use one name for each lock. If that is the key of the lock,
+     *     the map removes the fence by itself when it has long been unused
      * @param token the fencing token of the grant
      * @throws IllegalArgumentException if the name is empty or too long, or the token is {@link Place#NONE}
      */
     FencedMap<K, V> fencedBy(String name, Place token);
 
     /**
-     * Forgets the highest token of this fence, so that any token is accepted again. Until then, a fence counts towards
-     * the size of the map as an entry does.
+     * Forgets the highest token of this fence, so that earlier tokens may be accepted again. Until then, a fence counts
+     * towards the size of the map as an entry does. A fence that is named after its lock needs no such call.
      */
     CompletionStage<?> removeFence(String name);
 
@@ -136,6 +138,18 @@ public interface SharedMap<K, V> extends AutoCloseable {
      * their change, and then throw {@link io.totemic.UnreadableMessageException} if they cannot read the former value.
      */
     ConcurrentMap<K, V> asMap();
+
+    /**
+     * Like {@link #asMap()}, for the threads that hold this lock. Each call carries the fencing token of its thread, so
+     * a former holder changes nothing that a later one has read or written, however long it has paused. Make the view
+     * once, and use it from any thread. Its first read under a grant costs a write too.
+     *
+     * <p>A call throws {@link io.totemic.lock.LockLostException} or {@link NotDoneException} if the lock was lost, and
+     * {@code IllegalMonitorStateException} if its thread has not taken the lock.
+     *
+     * @throws IllegalArgumentException if the key of the lock has more than 1 024 bytes of UTF-8
+     */
+    ConcurrentMap<K, V> asMap(FencedLock lock);
 
     /**
      * Sets how large the map may grow. The limit is stored with the map, and counts on all nodes in place of

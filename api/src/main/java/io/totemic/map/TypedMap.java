@@ -7,7 +7,9 @@ package io.totemic.map;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
+import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.lock.FencedLock;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
@@ -31,8 +33,10 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     private final MapStore<K, V> store;
     private final Activities activities;
+    private final FailedWrites failures;
 
-    public TypedMap(final MapStore<K, V> store, final Activities activities) {
+    public TypedMap(final String name, final MapStore<K, V> store, final Activities activities) {
+        failures = new FailedWrites(MapStore.KIND.noun(), name);
         this.store = store;
         this.activities = activities;
     }
@@ -52,7 +56,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     final <T> CompletionStage<T> send(
             final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<MapResult, T> result) {
-        return Refusals.unlessUnsendable(() -> store.write(encoded(encode), result));
+        return failures.watch(Refusals.unlessUnsendable(() -> store.write(encoded(encode), result)));
     }
 
     private <T> CompletionStage<T> send(final List<Write<K, V>> writes, final Function<MapResult, T> result) {
@@ -119,7 +123,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
             final K key, final Function<Optional<V>, V> function, final UnaryOperator<Write<K, V>> withLifetime) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(function, "function");
-        return Refusals.unlessUnsendable(() -> {
+        return failures.watch(Refusals.unlessUnsendable(() -> {
             final Supplier<EncodedKey> encoded = keyOf(key);
             return store.update(encoded, current -> {
                 final V value = function.apply(Optional.ofNullable(current).map(store.codec()::value));
@@ -128,7 +132,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
                         Refusals.encoded(() -> store.codec().change(encoded.get(), put)),
                         version -> new Entry<>(value, version));
             });
-        });
+        }));
     }
 
     @Override
@@ -194,17 +198,27 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public ConcurrentMap<K, V> asMap() {
+        return blocking();
+    }
+
+    @Override
+    public ConcurrentMap<K, V> asMap(final FencedLock lock) {
+        final var unused = Fence.removalOf(lock.key());
+        return blocking().fencedBy(() -> Fence.of(lock.key(), lock.token()));
+    }
+
+    final BlockingMap<K, V> blocking() {
         return new BlockingMap<>(store, ChronoUnit.FOREVER.getDuration());
     }
 
     @Override
     public CompletionStage<Void> setLimitBytes(final long bytes) {
-        return store.setLimits(StateLimits.ofBytes(bytes));
+        return failures.watch(store.setLimits(StateLimits.ofBytes(bytes)));
     }
 
     @Override
     public CompletionStage<?> destroy() {
-        return store.destroy();
+        return failures.watch(store.destroy());
     }
 
     @Override

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 
@@ -30,22 +29,22 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
 
     @Override
     public Optional<Stored> find(final EncodedKey key) {
-        return await(store.get(key, terms));
+        return BlockingCall.await(store.get(key, terms));
     }
 
     @Override
     public int size() {
-        return await(store.size(terms));
+        return BlockingCall.await(store.size(terms));
     }
 
     @Override
     public Snapshot<K, V> readInOrder() {
-        return await(store.listAll(terms));
+        return BlockingCall.await(store.listAll(terms));
     }
 
     @Override
     public MapResult write(final EncodedWrites writes) {
-        return await(store.write(writes, terms));
+        return BlockingCall.await(store.write(writes, terms));
     }
 
     @Override
@@ -53,7 +52,7 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
         final List<CompletableFuture<MapResult>> sent =
                 all.stream().map(writes -> store.write(writes, terms)).toList();
         try {
-            return sent.stream().map(RemoteCall::await).toList();
+            return sent.stream().map(BlockingCall::await).toList();
         } finally {
             sent.forEach(each -> each.cancel(false));
         }
@@ -71,17 +70,6 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return await(result);
-    }
-
-    static <T> T await(final CompletableFuture<T> future) {
-        try {
-            return future.get();
-        } catch (final InterruptedException e) {
-            future.cancel(false);
-            throw BlockingCall.interrupted();
-        } catch (final ExecutionException e) {
-            throw BlockingCall.rethrown(e.getCause());
-        }
+        return BlockingCall.await(result);
     }
 }

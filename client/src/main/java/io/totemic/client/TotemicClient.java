@@ -23,6 +23,7 @@ import io.totemic.lock.Leader;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
+import io.totemic.map.BlockingCall;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
@@ -302,7 +303,7 @@ public final class TotemicClient implements Coordinator {
                 name,
                 types,
                 SharedMap::isClosed,
-                calls -> new TypedMap<>(store.apply(calls), activities));
+                calls -> new TypedMap<>(name, store.apply(calls), activities));
     }
 
     @Override
@@ -401,7 +402,7 @@ public final class TotemicClient implements Coordinator {
      * @throws NotDoneException if no node can tell within the client's timeout
      */
     public Optional<Leader> leaderOf(final String election) {
-        return RemoteCall.await(askForLeader(election, true));
+        return BlockingCall.await(askForLeader(election, true));
     }
 
     /** Like {@link #leaderOf}, but does not block. */

@@ -33,6 +33,7 @@ public final class NodeResources implements Replicas.Source {
     private final NodeUsers users = new NodeUsers();
     private final Activities activities = new Activities();
     private final HeldLocks heldLocks = new HeldLocks();
+    private final FencingTokens fencingTokens = new FencingTokens();
     private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget(StateTypes::titleOf, new SizesFile(files));
@@ -117,6 +118,10 @@ public final class NodeResources implements Replicas.Source {
     /** The locks under which the writes of this node are made. */
     public HeldLocks heldLocks() {
         return heldLocks;
+    }
+
+    public FencingTokens fencingTokens() {
+        return fencingTokens;
     }
 
     /** The states that are open on this node. */

@@ -399,6 +399,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void release(final long number) {
+        Optional.ofNullable(claims.get(number)).map(Claim::caller).ifPresent(Caller::hideToken);
         replica.writes.onOver(number, false);
         requests.onRelease(number, effects);
         holders.onOver(number);
@@ -659,6 +660,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (claim.caller == null) {
             claim.owner.tell(event);
         } else {
+            if (effect.notice() == Notice.GRANTED) {
+                claim.caller.showToken(NodeServices.of(node).resources().fencingTokens(), effect.token());
+            }
             claim.caller.on(event, tenure);
         }
     }
@@ -705,6 +709,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         claims.remove(number);
         holders.onOver(number);
         if (claim.owner == null) {
+            claim.caller.hideToken();
             return;
         }
         final TreeMap<String, Long> numbers = numbersOf.get(claim.owner);

@@ -11,29 +11,81 @@ import io.totemic.replicated.Place;
 import org.pcollections.TreePMap;
 
 /**
- * The highest fencing token that a map has seen under each name.
+ * The highest fencing token that a map has seen under each name. A fence that the holder of the lock with that name has
+ * made is swept when many others have been used since. Stored logs are replayed by these rules. Source:
+ * {@code docs/decisions/0149-maps-sweep-their-fences.md}.
  *
  * @param bytes what the fences count towards the size of the map; each counts as an entry with its name as the key
  */
-public record Fences(TreePMap<Bytes, Place> tokens, long bytes) {
-    public static final Fences NONE = new Fences(TreePMap.empty(), 0);
+public record Fences(TreePMap<Bytes, Place> tokens, long bytes, Sweeps sweeps) {
 
-    /** The highest token under this name; {@link Place#NONE} if there is none. */
-    Place latest(final Bytes name) {
-        return tokens.getOrDefault(name, Place.NONE);
+    public static final Fences NONE = new Fences(TreePMap.empty(), 0, Sweeps.NONE);
+
+    /** So many fences are used between two sweeps, unless they would take more than an eighth of the map. */
+    private static final int BETWEEN_SWEEPS_MAX = 2_048;
+
+    private static final int BETWEEN_SWEEPS_MIN = 8;
+    private static final int SHARE_OF_LIMIT = 8;
+
+    /** Whether a write under this name may be refused for the sake of a fence that was swept. */
+    public boolean mayHaveSwept(final Bytes name) {
+        return !sweeps.equals(Sweeps.NONE) && (!tokens.containsKey(name) || sweeps.contains(name));
+    }
+
+    /** The highest token that a holder of this fence's lock may have used; {@link Place#NONE} if there is none. */
+    Place latest(final Fence fence, final Testimony testimony) {
+        final Place known = tokens.get(fence.name());
+        return known == null ? sweeps.latestFor(testimony) : known;
     }
 
     /** Whether no later holder has used the fence. */
-    boolean admit(final Fence fence) {
-        return fence.isRemoval() || fence.token().compareTo(latest(fence.name())) >= 0;
+    boolean admit(final Fence fence, final Testimony testimony) {
+        return fence.isRemoval() || fence.token().compareTo(latest(fence, testimony)) >= 0;
     }
 
-    /** The fences after a call with this one, which they must admit. */
-    public Fences after(final Fence fence) {
-        Invariants.check(admit(fence), "a fence cannot go back to token %s", fence.token());
-        final TreePMap<Bytes, Place> next =
-                fence.isRemoval() ? tokens.minus(fence.name()) : tokens.plus(fence.name(), fence.token());
-        final long eachBytes = (long) MapState.ENTRY_BYTES + fence.name().length();
-        return new Fences(next, bytes + eachBytes * (next.size() - tokens.size()));
+    /** The fences after a write with this one, which they must admit. */
+    Fences after(final Fence fence, final Testimony testimony, final long limitBytes) {
+        Invariants.check(admit(fence, testimony), "a fence cannot go back to token %s", fence.token());
+        if (fence.isRemoval()) {
+            return without(fence.name());
+        }
+        final boolean canBeSwept =
+                tokens.containsKey(fence.name()) ? sweeps.contains(fence.name()) : testimony.isOfKey();
+        if (!canBeSwept) {
+            return with(fence);
+        }
+        final Fences used = with(fence).with(sweeps.afterUse(fence.name()));
+        final long fitting = limitBytes / SHARE_OF_LIMIT / bytesOf(fence.name());
+        return used.sweeps.recent().size() < Math.max(BETWEEN_SWEEPS_MIN, Math.min(BETWEEN_SWEEPS_MAX, fitting))
+                ? used
+                : used.afterSweep();
+    }
+
+    private Fences afterSweep() {
+        Fences rest = this;
+        for (final Bytes name : sweeps.older()) {
+            rest = rest.without(name);
+        }
+        return rest.with(sweeps.afterSweep(tokens));
+    }
+
+    public Fences with(final Fence fence) {
+        final long added = tokens.containsKey(fence.name()) ? 0 : bytesOf(fence.name());
+        return new Fences(tokens.plus(fence.name(), fence.token()), bytes + added, sweeps);
+    }
+
+    /** With {@link Sweeps#NONE}, the fences as builds before 0.6 have them: all stay until they are removed. */
+    public Fences with(final Sweeps other) {
+        return new Fences(tokens, bytes, other);
+    }
+
+    private Fences without(final Bytes name) {
+        return tokens.containsKey(name)
+                ? new Fences(tokens.minus(name), bytes - bytesOf(name), sweeps.without(name))
+                : this;
+    }
+
+    private static long bytesOf(final Bytes name) {
+        return (long) MapState.ENTRY_BYTES + name.length();
     }
 }

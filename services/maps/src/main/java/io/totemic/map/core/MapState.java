@@ -284,12 +284,13 @@ public final class MapState implements MapContent, Timed {
         if (fence == null) {
             return change(write, writer, version);
         }
-        if (!fences.admit(fence)) {
+        if (!fences.admit(fence, write.testimony())) {
             RareBranch.MAP_REFUSES_STALE_TOKEN.reach();
-            return new Outcome(this, new MapResult.Stale(fences.latest(fence.name())));
+            return new Outcome(this, new MapResult.Stale(fences.latest(fence, write.testimony())));
         }
         // A caller that finds a condition unmet has read the map, so its token is noted in any case.
-        final Outcome outcome = with(fences.after(fence)).change(write, writer, version);
+        final Outcome outcome =
+                with(fences.after(fence, write.testimony(), write.limitBytes())).change(write, writer, version);
         return outcome.state.outgrows(this, write)
                 ? new Outcome(this, new MapResult.Full(outcome.state.bytes()))
                 : outcome;

@@ -150,7 +150,14 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         final SchedulerClock clock = SchedulerClock.of(context.getSystem());
 
         remembered = new RememberedEntries<>(timers, replica);
-        sender = new Sender(replica, () -> role, limit, remembered, sessions, codec.hasSpellings());
+        sender = new Sender(
+                replica,
+                () -> role,
+                limit,
+                services.resources().fencingTokens(),
+                remembered,
+                sessions,
+                codec.hasSpellings());
         turns = new Turns<>(timers);
         gate = new WriteGate<>(timers, timeout, turns, reads);
         updates = new Updates<>(

@@ -10,6 +10,8 @@ import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Sweeps;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -24,12 +26,16 @@ import io.totemic.replicated.engine.StreamingCodec;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.pcollections.TreePSet;
 
 /**
  * What the replicas of a map send to each other. Big-endian; each message begins with the number of the format, u8 = 1.
@@ -45,6 +51,7 @@ import java.util.function.UnaryOperator;
  * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn), spare ticks u8, for a turn ticket i64 and ms i32
  * tick     u8 = 2, number i64
  * fenced   u8 = 3, fence, then a write without its first byte
+ * attested u8 = 4, fence, after sweep i64, is of key u8, then a write without its first byte
  * fence    name bytes, token as a version; a token of zeros removes the fence
  *
  * written  u8 = 1, version, if the former entry is known u8 = 1, and stored if there was one
@@ -56,7 +63,9 @@ import java.util.function.UnaryOperator;
  * state    tick i64, entries: key bytes, stored
  * </pre>
  *
- * <p>A state that has fences has format 2, with their number i32 and each fence after the tick.
+ * <p>A state that has fences has format 2, with their number i32 and each fence after the tick. One that
+ * has fences to sweep has format 3, in which these follow: the number of sweeps i64, the lists of recent and of older
+ * names, each after its length i32, and the highest swept token as a version.
  *
  * <p>Older builds ignore what follows the changes of a write, and what follows the version in a result.
  */
@@ -64,9 +73,12 @@ final class MapCodecs {
 
     private static final byte FORMAT = 1;
     private static final byte FORMAT_WITH_FENCES = 2;
+    private static final byte FORMAT_WITH_SWEEPS = 3;
+
     private static final byte WRITE = 1;
     private static final byte TICK = 2;
     private static final byte FENCED = 3;
+    private static final byte ATTESTED = 4;
     private static final byte WRITTEN = 1;
     private static final byte UNMET = 2;
     private static final byte FULL = 3;
@@ -143,10 +155,7 @@ final class MapCodecs {
             length +=
                     change.value() == null ? 0 : Integer.BYTES + change.value().length();
         }
-        final Fence fence = write.fence();
-        final ByteBuffer buffer = fence == null
-                ? allocate(length).put(WRITE)
-                : putFence(allocate(length + lengthOf(fence)).put(FENCED), fence);
+        final ByteBuffer buffer = begin(write, length);
         buffer.putLong(write.limitBytes()).putInt(write.changes().size());
         for (final Change change : write.changes()) {
             final Place version = change.condition().version();
@@ -161,6 +170,18 @@ final class MapCodecs {
         }
         putHints(buffer, write.hints());
         return buffer;
+    }
+
+    private static ByteBuffer begin(final MapCommand.Write write, final long length) {
+        final Fence fence = write.fence();
+        if (fence == null) {
+            return allocate(length).put(WRITE);
+        }
+        return write.testimony().equals(Testimony.NONE)
+                ? putFence(allocate(length + lengthOf(fence)).put(FENCED), fence)
+                : putFence(allocate(length + lengthOf(fence) + Long.BYTES + 1).put(ATTESTED), fence)
+                        .putLong(write.testimony().afterSweep())
+                        .put((byte) (write.testimony().isOfKey() ? 1 : 0));
     }
 
     private static int lengthOf(final Fence fence) {
@@ -206,10 +227,12 @@ final class MapCodecs {
         if (type == TICK) {
             return new MapCommand.Tick(buffer.getLong());
         }
-        if (type != WRITE && type != FENCED) {
-            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..3", null);
+        if (type != WRITE && type != FENCED && type != ATTESTED) {
+            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..4", null);
         }
-        final Fence fence = type == FENCED ? new Fence(getBytes(buffer), getVersion(buffer)) : null;
+        final Fence fence = type == WRITE ? null : new Fence(getBytes(buffer), getVersion(buffer));
+        final Testimony testimony =
+                type == ATTESTED ? new Testimony(buffer.getLong(), buffer.get() != 0) : Testimony.NONE;
         final long limitBytes = buffer.getLong();
         final List<Change> changes = new ArrayList<>();
         for (int left = buffer.getInt(); left > 0; left--) {
@@ -231,7 +254,7 @@ final class MapCodecs {
                     ticks,
                     isOwned));
         }
-        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence);
+        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence, testimony);
     }
 
     private static ByteBuffer encodeResult(final MapResult result) {
@@ -315,16 +338,61 @@ final class MapCodecs {
             final List<Fence> fences = state.fences().tokens().entrySet().stream()
                     .map(each -> new Fence(each.getKey(), each.getValue()))
                     .toList();
-            if (fences.isEmpty()) {
+            if (state.fences().equals(Fences.NONE)) {
                 return allocate(Long.BYTES).putLong(state.tick()).array();
             }
+            final byte[] sweeps = bytesOf(state.fences().sweeps());
             final ByteBuffer buffer = ByteBuffer.allocate(1
                     + Long.BYTES
                     + Integer.BYTES
+                    + sweeps.length
                     + fences.stream().mapToInt(MapCodecs::lengthOf).sum());
-            buffer.put(FORMAT_WITH_FENCES).putLong(state.tick()).putInt(fences.size());
+            buffer.put(sweeps.length == 0 ? FORMAT_WITH_FENCES : FORMAT_WITH_SWEEPS)
+                    .putLong(state.tick())
+                    .putInt(fences.size());
             fences.forEach(fence -> putFence(buffer, fence));
+            return buffer.put(sweeps).array();
+        }
+
+        private static byte[] bytesOf(final Sweeps sweeps) {
+            if (sweeps.equals(Sweeps.NONE)) {
+                return new byte[0];
+            }
+            final int nameBytes = Stream.concat(sweeps.recent().stream(), sweeps.older().stream())
+                    .mapToInt(name -> Integer.BYTES + name.length())
+                    .sum();
+            final ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES + nameBytes + VERSION_BYTES)
+                    .putLong(sweeps.count());
+            for (final Set<Bytes> names : List.of(sweeps.recent(), sweeps.older())) {
+                buffer.putInt(names.size());
+                names.forEach(name -> putBytes(buffer, name));
+            }
+            putVersion(buffer, sweeps.highest());
+
             return buffer.array();
+        }
+
+        private static Sweeps readSweeps(final ByteSource bytes, final Fences fences) {
+            final long count = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
+            final TreePSet<Bytes> recent = readNames(bytes, fences);
+            final TreePSet<Bytes> older = readNames(bytes, fences);
+            final Place highest = getVersion(ByteBuffer.wrap(bytes.take(VERSION_BYTES)));
+
+            if (!Collections.disjoint(recent, older)) {
+                throw new IllegalArgumentException("a fence is both recent and older");
+            }
+            return new Sweeps(count, recent, older, highest);
+        }
+
+        private static TreePSet<Bytes> readNames(final ByteSource bytes, final Fences fences) {
+            TreePSet<Bytes> names = TreePSet.empty();
+            for (int left = bytes.takeInt(); left > 0; left--) {
+                names = names.plus(Bytes.of(bytes.take(bytes.takeInt())));
+            }
+            if (!fences.tokens().keySet().containsAll(names)) {
+                throw new IllegalArgumentException("it would sweep a fence that it does not have");
+            }
+            return names;
         }
 
         private static Fences readFences(final ByteSource bytes) {
@@ -335,7 +403,7 @@ final class MapCodecs {
                 if (fences.tokens().containsKey(fence.name())) {
                     throw new IllegalArgumentException("it has a fence twice");
                 }
-                fences = fences.after(fence);
+                fences = fence.isRemoval() ? fences : fences.with(fence);
             }
             return fences;
         }
@@ -353,11 +421,12 @@ final class MapCodecs {
             final int length = bytes.remainingBytes();
             try {
                 final byte format = bytes.take(1)[0];
-                if (format != FORMAT && format != FORMAT_WITH_FENCES) {
-                    throw new UnreadableMessageException("its format is " + format + ", must be 1 or 2", null);
+                if (format < FORMAT || format > FORMAT_WITH_SWEEPS) {
+                    throw new UnreadableMessageException("its format is " + format + ", must be 1..3", null);
                 }
                 final long tick = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
-                final Fences fences = format == FORMAT ? Fences.NONE : readFences(bytes);
+                final Fences listed = format == FORMAT ? Fences.NONE : readFences(bytes);
+                final Fences fences = format == FORMAT_WITH_SWEEPS ? listed.with(readSweeps(bytes, listed)) : listed;
                 final TreeMap<Bytes, Stored> entries = new TreeMap<>();
                 while (bytes.remainingBytes() > 0) {
                     final Bytes key = Bytes.of(bytes.take(bytes.takeInt()));

@@ -6,6 +6,7 @@ package io.totemic.map.engine;
 
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Sweeps;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -14,6 +15,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
+import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
@@ -63,7 +65,13 @@ final class MapMachine
 
     @Override
     public MapState retain(final MapState state, final SortedSet<GroupMember> stayed, final Place place) {
-        return state.retain(stayed, place);
+        return (stayed.contains(LogEntry.Agreed.THIRD_EDITION) ? state : beforeThirdEdition(state))
+                .retain(stayed, place);
+    }
+
+    @Override
+    public MapState beforeThirdEdition(final MapState state) {
+        return state.with(state.fences().with(Sweeps.NONE));
     }
 
     @Override

@@ -8,11 +8,14 @@ import io.totemic.async.LockScope;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.core.ExplicitLifetime;
+import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.memory.core.Padding;
@@ -20,6 +23,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.Revisable;
+import io.totemic.spi.FencingTokens;
 import io.totemic.spi.GuestCall;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -33,6 +37,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
     private final Hints hints;
     private final ToLongFunction<MapState> limit;
+    private final FencingTokens tokens;
     private final boolean isAdmitted;
     private final Optional<GuestCall> guest;
     private final Consumer<Answer<MapResult>> client;
@@ -48,12 +53,14 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             final EncodedWrites writes,
             final Hints hints,
             final ToLongFunction<MapState> limit,
+            final FencingTokens tokens,
             final boolean isAdmitted,
             final Optional<GuestCall> guest,
             final Consumer<Answer<MapResult>> client) {
         this.writes = writes;
         this.hints = hints;
         this.limit = limit;
+        this.tokens = tokens;
         this.isAdmitted = isAdmitted;
         this.guest = guest;
         this.client = client;
@@ -89,7 +96,24 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
         }
         hadGuards |= changes.addAll(guards);
         return new MapCommand.Write(
-                changes, limit.applyAsLong(state), hints.withCanonicalKeys(areCanonical), writes.fence());
+                changes,
+                limit.applyAsLong(state),
+                hints.withCanonicalKeys(areCanonical),
+                writes.fence(),
+                testimonyOn(replica));
+    }
+
+    /** The state was observed before the lock is checked, so the lock was held after each sweep that it shows. */
+    private Testimony testimonyOn(final Observation<MapState> replica) {
+        final Fence fence = writes.fence();
+        if (fence == null || fence.isRemoval() || !MapCommand.Write.canTestifyWith(replica.capabilities()::has)) {
+            return Testimony.NONE;
+        }
+        final Fences fences = replica.view().state().fences();
+        final boolean isOfKey = tokens.isHeld(fence.text(), fence.token());
+        return isOfKey || (fences.mayHaveSwept(fence.name()) && tokens.isCurrent(fence.token()))
+                ? new Testimony(fences.sweeps().count(), isOfKey)
+                : Testimony.NONE;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.replicated.engine.Request;
+import io.totemic.spi.FencingTokens;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,6 +26,7 @@ record Sender(
         ReplicaClient<MapState, MapCommand, MapResult> replica,
         Supplier<Role> role,
         MapLimit limit,
+        FencingTokens tokens,
         RememberedEntries<?, ?> remembered,
         SessionEntries sessions,
         boolean hasSpellings) {
@@ -58,6 +60,7 @@ record Sender(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings && writes.session() == 0, spareTicks, turn),
                 limit::forWriteTo,
+                tokens,
                 isAdmitted,
                 guest,
                 answer -> {

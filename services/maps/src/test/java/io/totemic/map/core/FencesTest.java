@@ -17,6 +17,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class FencesTest {
@@ -70,6 +71,80 @@ final class FencesTest {
 
     @Test
     void shouldStopRatherThanLetAFenceGoBack() {
-        assertThatThrownBy(() -> Fences.NONE.after(LATER).after(EARLIER)).isInstanceOf(InvariantViolation.class);
+        assertThatThrownBy(() -> Fences.NONE.with(LATER).after(EARLIER, Testimony.NONE, 0))
+                .isInstanceOf(InvariantViolation.class);
+    }
+
+    private static Fence ofOrder(final int order) {
+        return Fence.of("order " + order, new Place(20, order));
+    }
+
+    private Testimony heldNow(final boolean isOfKey) {
+        return new Testimony(map.fences().sweeps().count(), isOfKey);
+    }
+
+    private MapResult note(final Fence fence, final Testimony testimony) {
+        final MapState.Outcome outcome = map.write(
+                new MapCommand.Write(List.of(), 64L << 20, Hints.NONE, fence, testimony),
+                new GroupMember(NodeId.of(1), 1),
+                new Place(4, 1));
+        map = outcome.state();
+        return outcome.result();
+    }
+
+    private void takeOrders(final int first, final int last) {
+        for (int order = first; order <= last; order++) {
+            note(ofOrder(order), heldNow(true));
+        }
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldStayBoundedThroughAMillionOrders() {
+        long mostBytes = 0;
+        for (int thousand = 0; thousand < 1_000; thousand++) {
+            takeOrders(1_000 * thousand + 1, 1_000 * thousand + 1_000);
+            mostBytes = Math.max(mostBytes, map.bytes());
+        }
+
+        assertThat(mostBytes).isLessThan(1 << 20);
+        assertThat(map.fences().latest(ofOrder(1_000_000), Testimony.NONE))
+                .isEqualTo(ofOrder(1_000_000).token());
+    }
+
+    @Test
+    void shouldRefuseAFormerHolderWhoseSuccessorsFenceWasSwept() {
+        final Testimony beforeItsPause = heldNow(true);
+        note(LATER, heldNow(true));
+        takeOrders(1, 4_100);
+
+        assertThat(map.fences().tokens()).doesNotContainKey(LATER.name());
+        assertThat(note(EARLIER, Testimony.NONE)).isInstanceOf(MapResult.Stale.class);
+        assertThat(note(EARLIER, beforeItsPause)).isInstanceOf(MapResult.Stale.class);
+    }
+
+    @Test
+    void shouldAdmitAnOldTokenThatIsStillCurrentEvenIfASweepOvertakesItsWrite() {
+        takeOrders(1, 6_000);
+        final Testimony ofLeader = heldNow(false);
+        takeOrders(6_001, 7_000);
+
+        assertThat(map.fences().sweeps().count()).isEqualTo(ofLeader.afterSweep() + 1);
+        assertThat(note(LATER, ofLeader)).isInstanceOf(MapResult.Written.class);
+        assertThat(note(EARLIER, ofLeader)).isInstanceOf(MapResult.Stale.class);
+    }
+
+    @Test
+    void shouldKeepAFenceThatIsInUseOrIsNotNamedAfterItsLock() {
+        final Fence busy = Fence.of("busy", new Place(1, 1));
+        note(LATER, heldNow(false));
+        note(busy, heldNow(true));
+        for (int thousand = 0; thousand < 7; thousand++) {
+            takeOrders(1_000 * thousand + 1, 1_000 * thousand + 1_000);
+            assertThat(note(busy, Testimony.NONE)).isInstanceOf(MapResult.Written.class);
+        }
+
+        assertThat(map.fences().tokens()).containsKey(LATER.name());
     }
 }

@@ -13,6 +13,7 @@ import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -75,8 +76,32 @@ final class MapCodecsTest {
     }
 
     @Test
+    void shouldWriteFormatThreeOnlyForAMapThatSweepsAndGiveOlderBuildsFormatTwo() {
+        MapState state = MapState.EMPTY;
+        for (int order = 1; order <= 30; order++) {
+            final var write = new MapCommand.Write(
+                    List.of(),
+                    8_000,
+                    Hints.NONE,
+                    Fence.of("order " + order, new Place(1, order)),
+                    new Testimony(0, true));
+            assertThat(MapCodecs.COMMANDS.decode(MapCodecs.COMMANDS.encode(write)))
+                    .isEqualTo(write);
+            state = state.write(write, new GroupMember(NodeId.of(1), 1), new Place(2, order))
+                    .state();
+        }
+        final byte[] stored = MapCodecs.STATES.encode(state);
+
+        assertThat(state.fences().sweeps().highest()).isNotEqualTo(Place.NONE);
+        assertThat(stored).startsWith(3);
+        assertThat(MapCodecs.STATES.decode(stored)).isEqualTo(state);
+        assertThat(MapCodecs.STATES.encode(new MapMachine(MapState.EMPTY, null, null, null).beforeThirdEdition(state)))
+                .startsWith(2);
+    }
+
+    @Test
     void shouldWriteFormatTwoOnlyForAMapThatHasFences() {
-        final MapState fenced = MapState.EMPTY.with(Fences.NONE.after(FENCE));
+        final MapState fenced = MapState.EMPTY.with(Fences.NONE.with(FENCE));
         final String token = "0000000000000007" + "0000010000000000";
 
         assertThat(HexFormat.of().formatHex(MapCodecs.STATES.encode(fenced)))

@@ -22,6 +22,7 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.Observation;
+import io.totemic.spi.FencingTokens;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,7 @@ final class OpenWriteTest {
                 EncodedWrites.of(key, change),
                 Hints.NONE,
                 state -> Long.MAX_VALUE,
+                new FencingTokens(),
                 false,
                 Optional.empty(),
                 answer -> {});

@@ -8,11 +8,13 @@ import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.WholeSteps;
 import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.Worker;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.Observation;
@@ -54,6 +56,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     private final QueueLog log;
     private final InstantSource clock;
     private final NodeUsers.User user;
+    private final Runnable hideTokens;
     private Stage stage = Stage.OPEN;
     private boolean isServing;
     private boolean isCutOff;
@@ -88,9 +91,17 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         log = new QueueLog(name);
         timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
+        hideTokens = NodeServices.of(node).resources().fencingTokens().addQueue(token -> isClaim(replica, token));
         node.quorum()
                 .subscribe(context.messageAdapter(
                         VoteQuorum.VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
+    }
+
+    /** Safe from any thread. */
+    private static boolean isClaim(final ReplicatedService<QueueState, ?, ?> replica, final Place token) {
+        return replica.latest().stream()
+                .flatMap(now -> now.view().state().jobs().in(Phase.CLAIMED).stream())
+                .anyMatch(job -> job.holder().token().equals(token));
     }
 
     @Override
@@ -113,6 +124,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
                 .onSignal(PostStop.class, signal -> {
                     consumers.onStopped();
                     user.close();
+                    hideTokens.run();
                     // After a failure of this actor, the replica must not stay with consumers that nobody runs.
                     replica.close();
                     return this;
