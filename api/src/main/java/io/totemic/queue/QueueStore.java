@@ -52,6 +52,13 @@ public interface QueueStore {
 
     CompletionStage<Boolean> retry(String id);
 
+    /** Needs no thread for callbacks, and throws {@code NotDoneException}, as do the next two. The job has no schedule. */
+    Placed putAndWait(NewJob job);
+
+    boolean cancelAndWait(String id);
+
+    boolean retryAndWait(String id);
+
     /** With the dead and the repeated jobs after these ids. An id that is null asks for none. */
     CompletionStage<Survey> survey(String deadAfter, String repeatedAfter);
 

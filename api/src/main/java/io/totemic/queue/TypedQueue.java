@@ -7,7 +7,9 @@ package io.totemic.queue;
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
+import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.map.BlockingCall;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
 import io.totemic.map.NotDoneException;
@@ -40,6 +42,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     private final Executor callbacks;
     private final Executor handlers;
     private final Activities activities;
+    private final FailedWrites failures;
 
     /** {@code handlers} has a thread for each task, so that blocking handlers hold up no callbacks. */
     public TypedQueue(
@@ -55,6 +58,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         this.callbacks = callbacks;
         this.handlers = handlers;
         this.activities = activities;
+        failures = new FailedWrites(QueueStore.KIND.noun(), name);
     }
 
     @Override
@@ -63,8 +67,18 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     @Override
+    public Place putAndWait(final T value) {
+        return putAndWait(value, Due.NOW);
+    }
+
+    @Override
     public CompletionStage<Place> put(final T value, final Due due) {
-        return add(null, value, due, null, false).thenApply(QueueStore.Placed::place);
+        return failures.watch(add(null, value, due, null, false, store::put).thenApply(QueueStore.Placed::place));
+    }
+
+    @Override
+    public Place putAndWait(final T value, final Due due) {
+        return addAndWait(null, value, due, false).place();
     }
 
     @Override
@@ -73,8 +87,18 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     @Override
+    public boolean putAndWait(final String id, final T value) {
+        return putAndWait(id, value, Due.NOW);
+    }
+
+    @Override
     public CompletionStage<Boolean> put(final String id, final T value, final Due due) {
-        return add(Objects.requireNonNull(id, "id"), value, due, null, false).thenApply(put -> put.place() != null);
+        return failures.watch(addIfAbsent(id, value, due).thenApply(put -> put.place() != null));
+    }
+
+    @Override
+    public boolean putAndWait(final String id, final T value, final Due due) {
+        return addAndWait(Objects.requireNonNull(id, "id"), value, due, false).place() != null;
     }
 
     @Override
@@ -83,8 +107,22 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     @Override
+    public Submission submitAndWait(final String id, final T value) {
+        return submitAndWait(id, value, Due.NOW);
+    }
+
+    @Override
     public CompletionStage<Submission> submit(final String id, final T value, final Due due) {
-        return add(Objects.requireNonNull(id, "id"), value, due, null, false).thenApply(TypedQueue::foundBy);
+        return failures.watch(addIfAbsent(id, value, due).thenApply(TypedQueue::foundBy));
+    }
+
+    @Override
+    public Submission submitAndWait(final String id, final T value, final Due due) {
+        return foundBy(addAndWait(Objects.requireNonNull(id, "id"), value, due, false));
+    }
+
+    private CompletionStage<QueueStore.Placed> addIfAbsent(final String id, final T value, final Due due) {
+        return add(Objects.requireNonNull(id, "id"), value, due, null, false, store::put);
     }
 
     @Override
@@ -93,13 +131,26 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     @Override
+    public Submission resubmitAndWait(final String id, final T value) {
+        return resubmitAndWait(id, value, Due.NOW);
+    }
+
+    @Override
     public CompletionStage<Submission> resubmit(final String id, final T value, final Due due) {
-        return add(Objects.requireNonNull(id, "id"), value, due, null, true).thenApply(put -> {
-            if (put.found() == Submission.REPEATED) {
-                throw new NotDoneException(Reason.REFUSED, "a repeated job has this id: choose another one");
-            }
-            return foundBy(put);
-        });
+        return failures.watch(add(Objects.requireNonNull(id, "id"), value, due, null, true, store::put)
+                .thenApply(TypedQueue::replacedBy));
+    }
+
+    @Override
+    public Submission resubmitAndWait(final String id, final T value, final Due due) {
+        return replacedBy(addAndWait(Objects.requireNonNull(id, "id"), value, due, true));
+    }
+
+    private static Submission replacedBy(final QueueStore.Placed put) {
+        if (put.found() == Submission.REPEATED) {
+            throw new NotDoneException(Reason.REFUSED, "a repeated job has this id: choose another one");
+        }
+        return foundBy(put);
     }
 
     private static Submission foundBy(final QueueStore.Placed put) {
@@ -112,20 +163,37 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<Boolean> repeat(final String id, final T value, final Schedule schedule) {
-        return add(Objects.requireNonNull(id, "id"), value, Due.NOW, schedule.toString(), false)
-                .thenApply(put -> put.place() != null);
+        return failures.watch(
+                add(Objects.requireNonNull(id, "id"), value, Due.NOW, schedule.toString(), false, store::put)
+                        .thenApply(put -> put.place() != null));
+    }
+
+    /** The observer of puts sees a future that is complete, so none of its code runs on a thread of the node. */
+    private QueueStore.Placed addAndWait(final String id, final T value, final Due due, final boolean replaces) {
+        return BlockingCall.await(add(
+                id,
+                value,
+                due,
+                null,
+                replaces,
+                job -> Refusals.unlessUnsendable(() -> CompletableFuture.completedFuture(store.putAndWait(job)))));
     }
 
     private CompletionStage<QueueStore.Placed> add(
-            final String id, final T value, final Due due, final String schedule, final boolean replaces) {
+            final String id,
+            final T value,
+            final Due due,
+            final String schedule,
+            final boolean replaces,
+            final Function<NewJob, CompletionStage<QueueStore.Placed>> put) {
         Objects.requireNonNull(value, "value");
         try {
             final Bytes encoded = Refusals.encoded(() -> EntryCodec.encode(codec, value));
             final NewJob job = new NewJob(id, encoded, due.delayS, due.atMs, schedule, replaces, "");
             // The runs of a repeated job are no part of the work that has declared it.
             return schedule == null
-                    ? activities.observer().observePut(name, context -> store.put(job.withContext(context)))
-                    : store.put(job);
+                    ? activities.observer().observePut(name, context -> put.apply(job.withContext(context)))
+                    : put.apply(job);
         } catch (final IllegalArgumentException wrong) {
             return CompletableFuture.failedFuture(new NotDoneException(Reason.REFUSED, wrong.getMessage()));
         } catch (final NotDoneException unsendable) {
@@ -135,12 +203,22 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<Boolean> cancel(final String id) {
-        return store.cancel(Objects.requireNonNull(id, "id"));
+        return failures.watch(store.cancel(Objects.requireNonNull(id, "id")));
+    }
+
+    @Override
+    public boolean cancelAndWait(final String id) {
+        return store.cancelAndWait(Objects.requireNonNull(id, "id"));
     }
 
     @Override
     public CompletionStage<Boolean> retry(final String id) {
-        return store.retry(Objects.requireNonNull(id, "id"));
+        return failures.watch(store.retry(Objects.requireNonNull(id, "id")));
+    }
+
+    @Override
+    public boolean retryAndWait(final String id) {
+        return store.retryAndWait(Objects.requireNonNull(id, "id"));
     }
 
     @Override
@@ -245,12 +323,12 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<Void> setLimitBytes(final long bytes) {
-        return store.setLimits(StateLimits.ofBytes(bytes));
+        return failures.watch(store.setLimits(StateLimits.ofBytes(bytes)));
     }
 
     @Override
     public CompletionStage<?> destroy() {
-        return store.destroy();
+        return failures.watch(store.destroy());
     }
 
     @Override

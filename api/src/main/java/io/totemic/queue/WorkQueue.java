@@ -17,14 +17,15 @@ import java.util.function.Function;
  * <pre>
  * WorkQueue&lt;Mail&gt; mails = node.queue("mails", Mail.class);
  * mails.consume(4, Redelivery.RENEWING, job -&gt; smtp.send(job.value()));
- * mails.put(mail);
+ * mails.putAndWait(mail);
  * </pre>
  *
  * <p>A confirmed job is delivered until it is acknowledged, cancelled or dead. A handler whose node is cut off runs on
  * beside its successor, so make its work idempotent by {@link Job#id}, or fence it by {@link Job#token}.
  *
  * <p>Safe from any thread. Every future completes, on a thread that may block, or fails with
- * {@link io.totemic.map.NotDoneException}. The jobs of one thread are added in the order of its calls.
+ * {@link io.totemic.map.NotDoneException}. The methods that wait throw that exception, and a write that fails in a
+ * future is logged too. The jobs of one thread are added in the order of its calls.
  *
  * @param <T> type of the values of jobs
  */
@@ -41,8 +42,14 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** Adds a job, and completes when more than half of the nodes have it on disk. */
     CompletionStage<Place> put(T value);
 
+    /** Like {@link #put(Object)}, but waits. */
+    Place putAndWait(T value);
+
     /** Adds a job that becomes ready later. */
     CompletionStage<Place> put(T value, Due due);
+
+    /** Like {@link #put(Object, Due)}, but waits. */
+    Place putAndWait(T value, Due due);
 
     /**
      * Adds a job with an id of 1 to 200 characters that does not begin with a colon.
@@ -52,14 +59,26 @@ public interface WorkQueue<T> extends AutoCloseable {
      */
     CompletionStage<Boolean> put(String id, T value);
 
+    /** Like {@link #put(String, Object)}, but waits. */
+    boolean putAndWait(String id, T value);
+
     /** The same for a job that becomes ready later. */
     CompletionStage<Boolean> put(String id, T value, Due due);
+
+    /** Like {@link #put(String, Object, Due)}, but waits. */
+    boolean putAndWait(String id, T value, Due due);
 
     /** Like {@link #put(String, Object)}, but tells in which state a job with this id is. That job is not changed. */
     CompletionStage<Submission> submit(String id, T value);
 
+    /** Like {@link #submit(String, Object)}, but waits. */
+    Submission submitAndWait(String id, T value);
+
     /** The same for a job that becomes ready later. */
     CompletionStage<Submission> submit(String id, T value, Due due);
+
+    /** Like {@link #submit(String, Object, Due)}, but waits. */
+    Submission submitAndWait(String id, T value, Due due);
 
     /**
      * Sees to it that a run with this value begins after this call, and tells what had the id. The new job replaces one
@@ -68,8 +87,14 @@ public interface WorkQueue<T> extends AutoCloseable {
      */
     CompletionStage<Submission> resubmit(String id, T value);
 
+    /** Like {@link #resubmit(String, Object)}, but waits. */
+    Submission resubmitAndWait(String id, T value);
+
     /** The same for a job that becomes ready later. */
     CompletionStage<Submission> resubmit(String id, T value, Due due);
+
+    /** Like {@link #resubmit(String, Object, Due)}, but waits. */
+    Submission resubmitAndWait(String id, T value, Due due);
 
     /**
      * Adds a job that becomes ready at each occurrence of the schedule, until it is cancelled. Every instance may call
@@ -89,8 +114,14 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** Removes a job in any state; false if there is none. A running handler learns of it by {@link Job#whenLost}. */
     CompletionStage<Boolean> cancel(String id);
 
+    /** Like {@link #cancel(String)}, but waits. */
+    boolean cancelAndWait(String id);
+
     /** Makes a dead job ready, with all its attempts; false if no dead job has this id. */
     CompletionStage<Boolean> retry(String id);
+
+    /** Like {@link #retry(String)}, but waits. */
+    boolean retryAndWait(String id);
 
     /** The first dead jobs in the order of their ids: up to 1 000 of them, or about 256 KiB. */
     CompletionStage<List<DeadJob<T>>> dead();

@@ -20,7 +20,8 @@ import java.util.concurrent.CompletionStage;
  *       size retains less when the nodes are short of memory.
  * </ul>
  *
- * <p>Futures complete on threads that may block, and fail with {@link NotDoneException}. Safe from any thread.
+ * <p>Futures complete on threads that may block, and fail with {@link NotDoneException}. A write that fails in a
+ * future is logged too. Safe from any thread.
  *
  * @param <T> type of the values
  */
@@ -34,6 +35,13 @@ public interface Topic<T> extends AutoCloseable {
      * @throws IllegalArgumentException if the key has more than 1024 bytes of UTF-8
      */
     CompletionStage<Place> publish(String key, T value);
+
+    /**
+     * Like {@link #publish}, but waits.
+     *
+     * @throws NotDoneException if the event was not appended, or may not have been
+     */
+    Place publishAndWait(String key, T value);
 
     /** Calls the listener with the events whose keys begin with the prefix. A slow listener slows no publisher. */
     Subscription subscribe(From from, String prefix, TopicListener<? super T> listener);

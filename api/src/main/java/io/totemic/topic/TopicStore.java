@@ -33,6 +33,9 @@ public interface TopicStore {
 
     CompletionStage<Void> destroy();
 
+    /** Needs no thread for callbacks, and throws {@link NotDoneException}. */
+    Place publishAndWait(Bytes key, Bytes value);
+
     default CompletionStage<Void> setLimits(final StateLimits limits) {
         return Refusals.ofLimits();
     }

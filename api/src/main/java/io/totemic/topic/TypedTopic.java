@@ -7,6 +7,7 @@ package io.totemic.topic;
 import io.totemic.PayloadCodec;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
+import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
@@ -29,6 +30,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     private final PayloadCodec<T> codec;
     private final Cursors cursors;
     private final Activities activities;
+    private final FailedWrites failures;
 
     public TypedTopic(
             final String name, final TopicStore store, final PayloadCodec<T> codec, final Activities activities) {
@@ -36,15 +38,30 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         this.store = store;
         this.codec = codec;
         this.activities = activities;
+        failures = new FailedWrites(TopicStore.KIND.noun(), name);
         cursors = new Cursors(store);
     }
 
     @Override
     public CompletionStage<Place> publish(final String key, final T value) {
-        final Bytes encodedKey = StoredEvent.keyOf(Objects.requireNonNull(key, "key"));
+        final Bytes encodedKey = keyOf(key);
         Objects.requireNonNull(value, "value");
-        return Refusals.unlessUnsendable(
-                () -> store.publish(encodedKey, TopicStore.checked(EntryCodec.encode(codec, value))));
+        return failures.watch(Refusals.unlessUnsendable(() -> store.publish(encodedKey, encode(value))));
+    }
+
+    @Override
+    public Place publishAndWait(final String key, final T value) {
+        final Bytes encodedKey = keyOf(key);
+        Objects.requireNonNull(value, "value");
+        return store.publishAndWait(encodedKey, encode(value));
+    }
+
+    private static Bytes keyOf(final String key) {
+        return StoredEvent.keyOf(Objects.requireNonNull(key, "key"));
+    }
+
+    private Bytes encode(final T value) {
+        return TopicStore.checked(Refusals.encoded(() -> EntryCodec.encode(codec, value)));
     }
 
     private T decode(final Bytes value) {
@@ -102,12 +119,12 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public CompletionStage<Void> setRetention(final TopicSettings<?> bounds) {
-        return store.setLimits(TopicStore.limitsOf(bounds.bounds()));
+        return failures.watch(store.setLimits(TopicStore.limitsOf(bounds.bounds())));
     }
 
     @Override
     public CompletionStage<Void> destroy() {
-        return store.destroy();
+        return failures.watch(store.destroy());
     }
 
     @Override

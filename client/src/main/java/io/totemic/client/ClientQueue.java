@@ -65,10 +65,20 @@ final class ClientQueue implements QueueStore {
 
     @Override
     public CompletionStage<Placed> put(final NewJob job) {
-        return calls.callBack(
+        return calls.writeAndCallBack(terms -> put(job, terms));
+    }
+
+    @Override
+    public Placed putAndWait(final NewJob job) {
+        return calls.writeAndWait(terms -> put(job, terms));
+    }
+
+    private CompletableFuture<Placed> put(final NewJob job, final Terms terms) {
+        return calls.call(
                 lane,
                 Lane.Kind.WRITE,
                 job.value().length(),
+                terms,
                 // A job does without its trace on an older node.
                 (session, ms) -> Call.PutJob.of(
                         name,
@@ -84,20 +94,40 @@ final class ClientQueue implements QueueStore {
 
     @Override
     public CompletionStage<Boolean> cancel(final String id) {
-        return calls.callBack(
+        return calls.writeAndCallBack(terms -> cancel(id, terms));
+    }
+
+    @Override
+    public boolean cancelAndWait(final String id) {
+        return calls.writeAndWait(terms -> cancel(id, terms));
+    }
+
+    private CompletableFuture<Boolean> cancel(final String id, final Terms terms) {
+        return calls.call(
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
+                terms,
                 (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }
 
     @Override
     public CompletionStage<Boolean> retry(final String id) {
-        return calls.callBack(
+        return calls.writeAndCallBack(terms -> retry(id, terms));
+    }
+
+    @Override
+    public boolean retryAndWait(final String id) {
+        return calls.writeAndWait(terms -> retry(id, terms));
+    }
+
+    private CompletableFuture<Boolean> retry(final String id, final Terms terms) {
+        return calls.call(
                 lane,
                 Lane.Kind.WRITE,
                 id.length(),
+                terms,
                 (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }

@@ -112,7 +112,12 @@ final class ClientTopic implements TopicStore {
 
     @Override
     public CompletionStage<Place> publish(final Bytes key, final Bytes value) {
-        return calls.callBack(calls.write(terms -> publish(key, value, terms)), place -> place);
+        return calls.writeAndCallBack(terms -> publish(key, value, terms));
+    }
+
+    @Override
+    public Place publishAndWait(final Bytes key, final Bytes value) {
+        return calls.writeAndWait(terms -> publish(key, value, terms));
     }
 
     private CompletableFuture<Place> publish(final Bytes key, final Bytes value, final Terms terms) {

@@ -9,6 +9,7 @@ import io.totemic.async.Reply;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
+import io.totemic.map.BlockingCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
@@ -128,8 +129,12 @@ final class StateCalls {
             final Lane.Draft draft,
             final Function<Answer, T> read) {
         final Function<Terms, CompletableFuture<T>> send = terms -> call(lane, kind, bytes, terms, draft, read);
-        return Refusals.unlessUnsendable(
-                () -> callBack(kind == Lane.Kind.WRITE ? write(send) : send.apply(terms()), result -> result));
+        return kind == Lane.Kind.WRITE ? writeAndCallBack(send) : callBack(send.apply(terms()), result -> result);
+    }
+
+    /** Makes a write of the application, whose future completes on a thread that may block. */
+    <T> CompletionStage<T> writeAndCallBack(final Function<Terms, CompletableFuture<T>> send) {
+        return Refusals.unlessUnsendable(() -> callBack(write(send), result -> result));
     }
 
     /** Decodes the answer where callbacks run. */
@@ -165,13 +170,22 @@ final class StateCalls {
         });
     }
 
+    /** Makes a write that the current thread calls now, and waits for. Throws {@link NotDoneException}. */
+    <T> T writeAndWait(final Function<Terms, CompletableFuture<T>> send) {
+        final PendingWrite write = Refusals.beginWrite(loop.heldLocks, true);
+        return BlockingCall.await(endWith(write, send.apply(terms(timeout, true, write))));
+    }
+
     /** Makes a write that the current thread calls now, and does not wait for. */
     <T> CompletableFuture<T> write(final Function<Terms, CompletableFuture<T>> send) {
         return write(Refusals.beginWrite(loop.heldLocks, false), send);
     }
 
     <T> CompletableFuture<T> write(final PendingWrite write, final Function<Terms, CompletableFuture<T>> send) {
-        final CompletableFuture<T> sent = send.apply(terms(timeout, false, write));
+        return endWith(write, send.apply(terms(timeout, false, write)));
+    }
+
+    private static <T> CompletableFuture<T> endWith(final PendingWrite write, final CompletableFuture<T> sent) {
         final var unused = sent.whenComplete((result, failure) -> write.end());
         return sent;
     }

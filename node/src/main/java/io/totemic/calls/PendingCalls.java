@@ -223,11 +223,7 @@ public final class PendingCalls {
     public <T> Reply<T> write(final PendingWrite write, final long bytes, final Consumer<Call<T>> send) {
         final Call<T> call = new Call<>(new Reply<>(), bytes, notDone(Reason.UNKNOWN), false);
         call.write = write;
-        final boolean isAdmitted = admit(call);
-        if (!isAdmitted) {
-            write.end();
-        }
-        return sendIf(isAdmitted, call, send);
+        return sendIf(admit(call), call, send);
     }
 
     /** Like {@link #call(long, Fallback, Consumer)}, with this reply. */
@@ -246,7 +242,20 @@ public final class PendingCalls {
     public <T> Reply<T> callBlocking(
             final long bytes, final Deadline deadline, final Fallback<T> fallback, final Consumer<Call<T>> send)
             throws InterruptedException {
-        final Call<T> call = new Call<>(new Reply<>(), bytes, fallback, true);
+        return callBlocking(new Call<>(new Reply<>(), bytes, fallback, true), deadline, send);
+    }
+
+    /** The same for a write, which ends with the answer of the service. */
+    public <T> Reply<T> writeBlocking(
+            final PendingWrite write, final long bytes, final Deadline deadline, final Consumer<Call<T>> send)
+            throws InterruptedException {
+        final Call<T> call = new Call<>(new Reply<>(), bytes, notDone(Reason.UNKNOWN), true);
+        call.write = write;
+        return callBlocking(call, deadline, send);
+    }
+
+    private <T> Reply<T> callBlocking(final Call<T> call, final Deadline deadline, final Consumer<Call<T>> send)
+            throws InterruptedException {
         if (!admitOrQueue(call)) {
             try {
                 deadline.await(call.isAdmitted);
@@ -255,6 +264,7 @@ public final class PendingCalls {
                     // Gives the room back that it has just received.
                     call.answer(() -> null);
                 }
+                call.write.end();
                 throw e;
             }
             return sendIf(leaveLine(call), call, send);
@@ -281,7 +291,10 @@ public final class PendingCalls {
     private <T> Reply<T> sendIf(final boolean isAdmitted, final Call<T> call, final Consumer<Call<T>> send) {
         if (isAdmitted) {
             send.accept(call);
-        } else if (refusal != null) {
+            return call.reply;
+        }
+        call.write.end();
+        if (refusal != null) {
             call.complete(() -> call.fallback.of(Cause.ENDED, refusal.explanation()));
         } else {
             call.complete(() -> call.fallback.of(Cause.FULL, call.isBlocking() ? NO_ROOM : whyFull()));

@@ -180,14 +180,22 @@ public final class ProxyQueue implements QueueStore, OpenState {
             return CompletableFuture.failedFuture(
                     new CompletionException(new NotDoneException(Reason.REFUSED, String.valueOf(wrong.getMessage()))));
         }
+        return replica.execute(draftOf(job, guest)).thenApply(this::placeOf);
+    }
+
+    @Override
+    public Placed putAndWait(final NewJob job) {
+        return placeOf(replica.executeAndWait(draftOf(job, Optional.empty())));
+    }
+
+    private Draft<QueueState, QueueCommand> draftOf(final NewJob job, final Optional<GuestCall> guest) {
         final long sentMs = clock.millis();
-        return replica.execute(new Draft<>(
-                        StoredJob.OVERHEAD_BYTES + job.value().length(),
-                        job.delayS() > 0,
-                        (state, spareTicks) -> new QueueCommand.Put(
-                                job, limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
-                        guest))
-                .thenApply(this::placeOf);
+        return new Draft<>(
+                StoredJob.OVERHEAD_BYTES + job.value().length(),
+                job.delayS() > 0,
+                (state, spareTicks) ->
+                        new QueueCommand.Put(job, limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
+                guest);
     }
 
     private Placed placeOf(final QueueResult result) {
@@ -212,8 +220,25 @@ public final class ProxyQueue implements QueueStore, OpenState {
     }
 
     CompletionStage<Boolean> change(final String id, final QueueCommand command, final Optional<GuestCall> guest) {
-        return replica.execute(new Draft<>(id.length(), false, (state, spareTicks) -> command, guest))
-                .thenApply(QueueResult::isAccepted);
+        return replica.execute(draftOf(id, command, guest)).thenApply(QueueResult::isAccepted);
+    }
+
+    @Override
+    public boolean cancelAndWait(final String id) {
+        declaring.remove(id);
+        return replica.executeAndWait(draftOf(id, new QueueCommand.Cancel(id), Optional.empty()))
+                .isAccepted();
+    }
+
+    @Override
+    public boolean retryAndWait(final String id) {
+        return replica.executeAndWait(draftOf(id, new QueueCommand.Retry(id), Optional.empty()))
+                .isAccepted();
+    }
+
+    private static Draft<QueueState, QueueCommand> draftOf(
+            final String id, final QueueCommand command, final Optional<GuestCall> guest) {
+        return new Draft<>(id.length(), false, (state, spareTicks) -> command, guest);
     }
 
     /** Reads after an empty command, which unlike a read is repeated through a change of the ring. */

@@ -176,8 +176,18 @@ public final class ProxyTopic implements TopicStore, OpenState {
     }
 
     CompletionStage<Place> publish(final Bytes key, final Bytes value, final Optional<GuestCall> guest) {
+        return replica.execute(draftOf(key, value, guest)).thenApply(this::placeOf);
+    }
+
+    @Override
+    public Place publishAndWait(final Bytes key, final Bytes value) {
+        return placeOf(replica.executeAndWait(draftOf(key, value, Optional.empty())));
+    }
+
+    private Draft<TopicState, TopicCommand> draftOf(
+            final Bytes key, final Bytes value, final Optional<GuestCall> guest) {
         final AtomicReference<Place> confirmed = new AtomicReference<>();
-        return placeOf(replica.execute(new Draft<>(
+        return new Draft<>(
                 (long) key.length() + value.length(),
                 false,
                 (state, spareTicks) -> {
@@ -193,26 +203,24 @@ public final class ProxyTopic implements TopicStore, OpenState {
                             now.capabilities().has(Capability.CONFIRMED_EVENTS) ? confirmed.get() : Place.NONE,
                             givingWay.keepBytesOf(now, roomBytes));
                 },
-                guest)));
+                guest);
     }
 
     @Override
     public CompletionStage<Place> lastPlace() {
-        return placeOf(replica.inquire(new TopicCommand.FindEnd()));
+        return replica.inquire(new TopicCommand.FindEnd()).thenApply(this::placeOf);
     }
 
-    private CompletionStage<Place> placeOf(final CompletionStage<TopicResult> outcome) {
-        return outcome.thenApply(result -> {
-            if (result instanceof TopicResult.Full full) {
-                throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
-            }
-            // A repeated command gets the result of its first attempt, and a new life may have moved that place.
-            if (result instanceof TopicResult.Accepted accepted
-                    && accepted.end().life() >= served.last().life()) {
-                return accepted.end();
-            }
-            throw new NotDoneException(Reason.UNKNOWN, "the topic was recovered from an older state during this call");
-        });
+    private Place placeOf(final TopicResult result) {
+        if (result instanceof TopicResult.Full full) {
+            throw new NotDoneException(Reason.FULL, limit(full.limitBytes()).onFull(full.bytes()));
+        }
+        // A repeated command gets the result of its first attempt, and a new life may have moved that place.
+        if (result instanceof TopicResult.Accepted accepted
+                && accepted.end().life() >= served.last().life()) {
+            return accepted.end();
+        }
+        throw new NotDoneException(Reason.UNKNOWN, "the topic was recovered from an older state during this call");
     }
 
     private StateLimit limit(final long ownBytes) {

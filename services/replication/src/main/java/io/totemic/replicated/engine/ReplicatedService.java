@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.TotemicNode;
+import io.totemic.async.Deadline;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.async.PendingWrite;
@@ -12,6 +13,7 @@ import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.ServiceEnd;
+import io.totemic.map.BlockingCall;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -22,6 +24,7 @@ import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
@@ -41,6 +44,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     private final Runnable onClose;
     private final HeldLocks locks;
     private final boolean hasGuests;
+    private final Duration timeout;
     private final Supplier<Optional<String>> obstacle;
     private volatile Optional<Observation<S>> latest = Optional.empty();
 
@@ -53,6 +57,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         final NodeServices services = NodeServices.of(node);
         hasGuests = type.machine() instanceof HostingMachine<S, C, R>;
         locks = services.resources().heldLocks();
+        timeout = type.timeout();
         final Runnable unexpect = services.registry().expect(type.group());
         actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
         onClose = () -> {
@@ -103,12 +108,23 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         return Refusals.unlessUnsendable(() -> {
             final PendingWrite write =
                     draft.guest().isPresent() ? PendingWrite.UNGUARDED : Refusals.beginWrite(locks, false);
-            return calls.<R>write(
-                    write,
-                    draft.bytes(),
-                    call -> actor.tell(
-                            new ReplicaSignal.CallDraft<>(draft, write.scope(), call.reply(), clientOf(call))));
+            return calls.<R>write(write, draft.bytes(), call -> send(draft, write, call));
         });
+    }
+
+    /** Like {@link #execute}, but waits, and needs no thread for callbacks. Throws {@code NotDoneException}. */
+    public R executeAndWait(final Draft<S, C> draft) {
+        final PendingWrite write = Refusals.beginWrite(locks, true);
+        try {
+            return BlockingCall.await(calls.<R>writeBlocking(
+                    write, draft.bytes(), Deadline.after(timeout), call -> send(draft, write, call)));
+        } catch (final InterruptedException e) {
+            throw BlockingCall.interrupted();
+        }
+    }
+
+    private void send(final Draft<S, C> draft, final PendingWrite write, final PendingCalls.Call<R> call) {
+        actor.tell(new ReplicaSignal.CallDraft<>(draft, write.scope(), call.reply(), clientOf(call)));
     }
 
     /** The same for a command that only finds something out, and so may outlive a lock of this node. */
