@@ -2,6 +2,7 @@ totemic:
   name: shop
   peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
   key-file: authkey
+  repeated-jobs.retry-for: 6h
 
 server:
   address: 127.0.0.1

@@ -39,8 +39,8 @@ class OutboxRelay {
         for (final Order order : database.sql("SELECT o.* FROM outbox JOIN orders o ON o.id = order_id LIMIT 100")
                 .query(Order.class)
                 .list()) {
-            mails.put("order " + order.id(), order).toCompletableFuture().join();
-            placedOrders.publish(order.item(), order).toCompletableFuture().join();
+            mails.putAndWait("order " + order.id(), order);
+            placedOrders.publishAndWait(order.item(), order);
             database.sql("DELETE FROM outbox WHERE order_id = ?")
                     .param(order.id())
                     .update();
