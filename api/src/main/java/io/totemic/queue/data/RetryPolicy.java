@@ -85,6 +85,11 @@ public record RetryPolicy(
                 retryFor);
     }
 
+    /** Whether a job may have so many attempts. A time for retries takes the place of their number. */
+    public boolean allows(final int attempts) {
+        return retryFor != null || attempts <= maxAttempts;
+    }
+
     public int ticksAfterLoss() {
         return Objects.requireNonNullElse(pauseAfterLoss, PAUSE_AFTER_LOSS);
     }

@@ -182,7 +182,7 @@ final class Claims {
 
     /** A consumer that allows one attempt wants no job to run again, not even after an outage. */
     private static boolean retries(final StoredConsumer consumer) {
-        return consumer.policy().maxAttempts() > 1;
+        return consumer.policy().allows(2);
     }
 
     /** Takes a job from its consumer, and returns that consumer as it is then. */
@@ -218,7 +218,7 @@ final class Claims {
         step.count(Tally.FAILED);
         final boolean isLate =
                 job.trail().lastTick() != 0 && step.tick() >= job.trail().lastTick();
-        if ((job.attempts() >= policy.maxAttempts() || isLate)
+        if ((!policy.allows(job.attempts() + 1) || isLate)
                 && Puts.followerOf(step, job).isEmpty()) {
             bury(step, failed, policy, failure.cause);
         } else if (failure.waitTicks == 0) {
@@ -236,8 +236,7 @@ final class Claims {
         if (!step.isSecondEdition() || cause == DeadJob.Cause.UNREADABLE) {
             return job;
         }
-        return job.with(
-                job.trail().with(job.attempts() + 1 >= policy.maxAttempts() ? Trail.Need.BEST : Trail.Need.ANY));
+        return job.with(job.trail().with(policy.allows(job.attempts() + 2) ? Trail.Need.ANY : Trail.Need.BEST));
     }
 
     /** A full queue keeps no error, because a failure cannot be refused. */

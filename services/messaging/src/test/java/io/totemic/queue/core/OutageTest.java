@@ -192,7 +192,7 @@ final class OutageTest {
     @ParameterizedTest
     @CsvSource({"1", "30"})
     void shouldTryAJobForItsTimeAndNoLonger(final int bad) {
-        consume(1, RENEWING.withRetryTime(600).withAttemptsForItsTime());
+        consume(1, RENEWING.withRetryTime(600));
         put(bad, "bad");
 
         runFor(590);
