@@ -19,7 +19,6 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.Absences;
-import io.totemic.spi.FencingTokens;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
@@ -82,7 +81,6 @@ final class Caller implements LockGrant {
     // Used only by the table.
     private final Set<CompletableFuture<?>> completed = Collections.newSetFromMap(new IdentityHashMap<>(2));
     private long number;
-    private Runnable forgetToken = () -> {};
 
     Caller(
             final ActorRef<Command> table,
@@ -197,20 +195,6 @@ final class Caller implements LockGrant {
         }
     }
 
-    /** Tells the maps of the node that this token is current, until the request is over. */
-    void showToken(final FencingTokens tokens, final Place granted) {
-        forgetToken.run();
-        forgetToken = tokens.onGranted(key, granted, () -> {
-            final Tenure confirmed = tenure;
-            return confirmed != null && confirmed.isInForce();
-        });
-    }
-
-    /** The lock is about to pass on. */
-    void hideToken() {
-        forgetToken.run();
-    }
-
     void on(final Event event, final Tenure current) {
         if (event instanceof LockTable.Granted granted) {
             final boolean isFirst = grants.incrementAndGet() == 1;
@@ -253,7 +237,7 @@ final class Caller implements LockGrant {
 
     /** The table forgets the request, because its guest is no longer hosted here. */
     void onDetached() {
-        hideToken();
+
         tenure = null;
         if (grants.get() == 0) {
             call.answer(() -> new Locks.NotHeld(Reason.NOT_SERVING, "the session has left this node"));

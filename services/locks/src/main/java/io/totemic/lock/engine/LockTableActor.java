@@ -119,6 +119,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         public void onGone(final GroupMember guest) {
             for (final long number : requests.onGuestGone(guest)) {
                 timers.cancel(number);
+                shownTokens.hide(number);
                 Optional.ofNullable(claims.remove(number)).ifPresent(claim -> claim.caller.onDetached());
             }
         }
@@ -154,6 +155,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private TableCalls.Snapshot shown = TableCalls.Snapshot.UNKNOWN;
     private volatile Caller.Tenure tenure;
 
+    private final ShownTokens shownTokens;
+
     private boolean isMemberWatched;
 
     /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
@@ -178,6 +181,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         this.timers = timers;
 
         this.node = node;
+        shownTokens = new ShownTokens(NodeServices.of(node).resources().fencingTokens());
         requests.onAgreeing();
         room = new TableRoom(NodeServices.of(node).budget(), LockEngine.TABLES.groupOf(name));
         readiness = NodeServices.of(node).registry().delay(LockEngine.TABLES.groupOf(name), NOT_IN_FORCE);
@@ -196,6 +200,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onAnyMessage(this::onMessage)
                 .onSignal(Terminated.class, replicaEnded -> Behaviors.stopped())
                 .onSignal(PostStop.class, signal -> {
+                    shownTokens.hideAll();
                     end(NodeServices.of(node).users().hasEnded() ? ServiceEnd.NODE_ENDED : TableCalls.STOPPED);
                     stopHandles();
                     return this;
@@ -399,7 +404,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void release(final long number) {
-        Optional.ofNullable(claims.get(number)).map(Claim::caller).ifPresent(Caller::hideToken);
+        shownTokens.hide(number);
         replica.writes.onOver(number, false);
         requests.onRelease(number, effects);
         holders.onOver(number);
@@ -529,6 +534,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));
+                    shownTokens.confirm(tenure);
                     if (!canDowngrade()) {
                         callers().forEach(Caller::onDowngradeOver);
                     }
@@ -657,12 +663,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             Optional.ofNullable(claim.caller).ifPresent(caller -> caller.onTerm(term));
             holders.onGranted(effect.requestNumber(), claim.owner);
         }
+        if (effect.notice() == Notice.GRANTED) {
+            shownTokens.show(effect.requestNumber(), claim.key, effect.token(), tenure);
+        }
         if (claim.caller == null) {
             claim.owner.tell(event);
         } else {
-            if (effect.notice() == Notice.GRANTED) {
-                claim.caller.showToken(NodeServices.of(node).resources().fencingTokens(), effect.token());
-            }
             claim.caller.on(event, tenure);
         }
     }
@@ -708,8 +714,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         timers.cancel(number);
         claims.remove(number);
         holders.onOver(number);
+        shownTokens.hide(number);
         if (claim.owner == null) {
-            claim.caller.hideToken();
             return;
         }
         final TreeMap<String, Long> numbers = numbersOf.get(claim.owner);

@@ -1,0 +1,55 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.lock.engine;
+
+import io.totemic.replicated.Place;
+import io.totemic.spi.FencingTokens;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Tells the maps of a node which tokens of one lock table are current. Part of the actor of that table. */
+final class ShownTokens {
+
+    private static final class Shown {
+
+        /** Maps read this on their own threads. */
+        private volatile Caller.Tenure tenure;
+
+        private Runnable hide;
+    }
+
+    private final FencingTokens tokens;
+    private final Map<Long, Shown> byRequest = new HashMap<>();
+
+    ShownTokens(final FencingTokens tokens) {
+        this.tokens = tokens;
+    }
+
+    void show(final long request, final String key, final Place token, final Caller.Tenure tenure) {
+        hide(request);
+        final Shown shown = new Shown();
+        shown.tenure = tenure;
+        shown.hide = tokens.onGranted(key, token, () -> shown.tenure != null && shown.tenure.isInForce());
+        byRequest.put(request, shown);
+    }
+
+    /** All locks that are still granted are held in this tenure too. */
+    void confirm(final Caller.Tenure tenure) {
+        byRequest.values().forEach(shown -> shown.tenure = tenure);
+    }
+
+    /** The lock is lost, or is about to pass on. */
+    void hide(final long request) {
+        final Shown shown = byRequest.remove(request);
+        if (shown != null) {
+            shown.hide.run();
+        }
+    }
+
+    void hideAll() {
+        byRequest.values().forEach(shown -> shown.hide.run());
+        byRequest.clear();
+    }
+}
