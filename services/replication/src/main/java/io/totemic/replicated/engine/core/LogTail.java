@@ -117,7 +117,7 @@ public final class LogTail {
     public void add(final LogEntry entry) {
         if (entry instanceof LogEntry.Agreed agreed) {
             LogEntry.Agreed.MARKS.stream()
-                    .filter(agreed.stayed()::contains)
+                    .filter(mark -> agreed.stayed().contains(mark))
                     .forEach(mark -> lastMarked.put(mark, entry.version().index()));
         }
 
