@@ -52,7 +52,7 @@ public interface QueueStore {
 
     CompletionStage<Boolean> retry(String id);
 
-    /** Needs no thread for callbacks, and throws {@code NotDoneException}, as do the next two. The job has no schedule. */
+    /** Like the next two, this needs no thread for callbacks, and throws its failure. The job has no schedule. */
     Placed putAndWait(NewJob job);
 
     boolean cancelAndWait(String id);

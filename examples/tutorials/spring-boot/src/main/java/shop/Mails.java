@@ -12,22 +12,14 @@ public class Mails {
 
     private final WorkQueue<Mail> mails;
 
-    public Mails(Coordinator coordinator) {
-        mails = coordinator.queue("mails", Mail.class);
-    }
+    public Mails(Coordinator coordinator) { mails = coordinator.queue("mails", Mail.class); }
 
     @PostMapping("/mails/{to}")
-    public void order(@PathVariable String to) {
-        mails.putAndWait(new Mail(to));
-    }
+    public void order(@PathVariable String to) { mails.putAndWait(new Mail(to)); }
 
     @JobListener("mails")
-    public void send(Mail mail) {
-        System.out.println("sending a mail to " + mail.to());
-    }
+    public void send(Mail mail) { System.out.println("sending a mail to " + mail.to()); }
 
     @RepeatedJob(cron = "${digest.cron:0 0 2 * * *}", zone = "Europe/Berlin")
-    public void digest() {
-        order("everybody");
-    }
+    public void digest() { order("everybody"); }
 }

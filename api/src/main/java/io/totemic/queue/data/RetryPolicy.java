@@ -63,7 +63,7 @@ public record RetryPolicy(
         return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff, pauseAfterLoss, keepDead, seconds);
     }
 
-    /** A copy with enough attempts for their back-offs to fill {@code retryFor}, which is all that older builds go by. */
+    /** A copy with enough attempts for their back-offs to fill {@code retryFor}, because older builds only count. */
     public RetryPolicy withAttemptsForItsTime() {
         if (retryFor == null) {
             return this;

@@ -83,7 +83,7 @@ public final class SessionFsm {
     /** The answer to a heartbeat that was sent at {@code sentNs}, and that the node could hold back for so long. */
     public record Status(boolean isServing, Departure departure, long sentNs, long waitNs) {}
 
-    /** How long the client waits for an answer: first for as long as a sound node takes, then as a slow network does. */
+    /** How long the client waits for an answer: first as long as a sound node needs, then a slow network. */
     public record Patience(long ofNodeNs, long ofNetworkNs) {}
 
     private final long timeoutNs;
