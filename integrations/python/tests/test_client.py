@@ -18,12 +18,18 @@ import unittest.mock
 import urllib.parse
 import uuid
 from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
 from decimal import Decimal
 from typing import Any
 
 import totemic
 
 logging.getLogger("totemic").setLevel(logging.CRITICAL)
+
+Json = dict[str, Any]
+Send = Callable[[], Json]
+Interceptor = Callable[[str, str, Json, Send], Json]
+UNKNOWN = {"answer": "not-done", "reason": "UNKNOWN", "explanation": "the connection has broken"}
 
 
 class Relay:
@@ -70,7 +76,7 @@ class Relay:
             sink.shutdown(socket.SHUT_RDWR)
 
 
-class ClientTest(unittest.TestCase):
+class KeeperTest(unittest.TestCase):
     def setUp(self) -> None:
         self.name = uuid.uuid4().hex
         self.relay = Relay()
@@ -86,6 +92,25 @@ class ClientTest(unittest.TestCase):
             self.assertLess(time.monotonic(), deadline)
             time.sleep(0.02)
 
+    def intercept(self, client: totemic.Client, instead: Interceptor) -> None:
+        """Passes the URL, name and fields of each request of the client to a function, which may send it."""
+
+        def wrap(server: Any) -> None:
+            post: Callable[..., Json] = server.post
+            server.post = lambda node, name, fields, limit: instead(
+                server.url, name, fields, lambda: post(node, name, fields, limit)
+            )
+
+        for server in client._servers:
+            wrap(server)
+
+    def in_background(self, work: Callable[[], object]) -> Future[object]:
+        pool = ThreadPoolExecutor(1)
+        self.addCleanup(pool.shutdown, wait=False)
+        return pool.submit(work)
+
+
+class ClientTest(KeeperTest):
     def test_values_come_back_as_they_were(self) -> None:
         values = ["ü", True, 2**63 - 1, 2**63, b"\x01\x18\x05", uuid.uuid4(), 2.0, 1e-7, Decimal("19.90")]
         values += [list(values), {"$uuid": None, "digest": bytes(16)}, totemic.Int32(7), totemic.Stored(b"\x09")]
@@ -177,7 +202,8 @@ class ClientTest(unittest.TestCase):
             with self.other.lock(self.name, timeout=30):
                 self.assertFalse(lock.is_held)
             self.relay.is_cut = False
-            self.assertRaises(totemic.LockLostError, entries.put, "late", 1)
+            self.assertRaisesRegex(totemic.LockLostError, "is lost.*release it", entries.put, "late", 1)
+            self.assertRaises(totemic.LockLostError, self.client.queue(self.name).put, "late")
         self.until(lambda: not entries.items())
         self.client.lock(self.name, timeout=5).release()
 
@@ -349,3 +375,123 @@ class ClientTest(unittest.TestCase):
         with self.assertRaisesRegex(totemic.NotDoneError, "401"):
             totemic.Client(token="not-the-right-token", timeout=600)
         self.assertRaisesRegex(ValueError, "https", totemic.Client, "http://keeper-1:7626")
+
+
+class TermTest(KeeperTest):
+    """A write that was called in a term is made before the successor begins, or never."""
+
+    def hold_back_next_write(self) -> tuple[threading.Event, threading.Event]:
+        """The first event says that the write is on its way, and the second one lets it arrive."""
+        is_sent, may_arrive = threading.Event(), threading.Event()
+        self.addCleanup(may_arrive.set)
+
+        def hold_back(url: str, name: str, fields: Json, send: Send) -> Json:
+            if "once" in fields and not is_sent.is_set():
+                is_sent.set()
+                may_arrive.wait(30)
+            return send()
+
+        self.intercept(self.client, hold_back)
+        return is_sent, may_arrive
+
+    def check_that_end_waits(self, take: Callable[[totemic.Client], totemic.Lock], by_closing: bool) -> None:
+        entries = self.client.map(self.name)
+        is_sent, may_arrive = self.hold_back_next_write()
+        lock = take(self.client)
+        writing = self.in_background(lambda: entries.put("key", "former"))
+        self.assertTrue(is_sent.wait(30))
+
+        def succeed() -> object:
+            with take(self.other):
+                return self.other.map(self.name).get("key")
+
+        successor = self.in_background(succeed)
+        threading.Timer(1, may_arrive.set).start()
+        self.client.close() if by_closing else lock.release()
+        self.assertEqual(successor.result(4), "former")
+        writing.result(30)
+
+    def test_a_release_waits_for_the_write_of_another_thread(self) -> None:
+        self.check_that_end_waits(lambda client: client.lock(self.name), by_closing=False)
+
+    def test_a_resignation_waits_for_the_write_of_another_thread(self) -> None:
+        self.check_that_end_waits(lambda client: client.election(self.name), by_closing=False)
+
+    def test_closing_waits_for_the_write_of_another_thread(self) -> None:
+        self.check_that_end_waits(lambda client: client.election(self.name), by_closing=True)
+        self.assertRaisesRegex(totemic.NotDoneError, "closed", self.client.map(self.name).put, "key", 1)
+
+    def test_a_release_waits_for_no_write_from_before_its_term(self) -> None:
+        is_sent, may_arrive = self.hold_back_next_write()
+        writing = self.in_background(lambda: self.client.map(self.name).put("key", 1))
+        self.assertTrue(is_sent.wait(30))
+        self.client.lock(self.name).release()
+        self.assertFalse(writing.done())
+        may_arrive.set()
+        writing.result(30)
+
+    def test_a_write_with_an_unknown_outcome_is_not_made_after_the_release(self) -> None:
+        entries, jobs = self.client.map(self.name), self.client.queue(self.name)
+        entries.put("first", 1)
+        jobs.put("first")
+        astray: list[Send] = []
+
+        def delay(url: str, name: str, fields: Json, send: Send) -> Json:
+            if "'late'" not in repr(fields):
+                return send()
+            astray.append(send)
+            return UNKNOWN
+
+        self.intercept(self.client, delay)
+        with self.client.lock(self.name), unittest.mock.patch.object(self.client, "_timeout", 0.3):
+            self.assertRaises(totemic.UnknownOutcomeError, entries.put, "late", 1)
+            self.assertRaises(totemic.UnknownOutcomeError, jobs.put, "late")
+        self.assertEqual({send()["answer"] for send in astray}, {"not-done"})
+        self.assertFalse(self.client._writes._open)
+
+    def test_a_release_has_a_deadline(self) -> None:
+        entries = self.client.map(self.name)
+        entries.put("first", 1)
+        self.intercept(self.client, lambda url, name, fields, send: UNKNOWN if "once" in fields else send())
+        lock = self.client.lock(self.name)
+        with unittest.mock.patch.object(self.client, "_timeout", 0.3), self.assertLogs("totemic", "WARNING"):
+            self.assertRaises(totemic.UnknownOutcomeError, entries.put, "key", 1)
+            lock.release()
+        self.other.lock(self.name, timeout=5).release()
+
+    def test_a_signal_handler_may_release_within_a_write(self) -> None:
+        entries = self.client.map(self.name)
+        lock = self.client.lock(self.name)
+
+        def interrupt(url: str, name: str, fields: Json, send: Send) -> Json:
+            if "once" in fields:
+                signal.raise_signal(signal.SIGALRM)
+                self.assertFalse(lock.is_held)
+                self.assertRaises(totemic.BusyError, self.other.lock, self.name, timeout=0.3)
+            return send()
+
+        self.addCleanup(signal.signal, signal.SIGALRM, signal.signal(signal.SIGALRM, lambda *_: lock.release()))
+        self.intercept(self.client, interrupt)
+        entries.put("key", 1)
+        self.other.lock(self.name, timeout=5).release()
+
+    def test_a_write_is_not_made_under_a_loss_of_which_the_client_has_not_heard(self) -> None:
+        entries = self.client.map(self.name)
+        entries.put("key", "first")
+        may_beat = threading.Event()
+        self.addCleanup(may_beat.set)
+        lock = self.client.lock(self.name)
+        self.intercept(self.client, lambda url, name, fields, send: send() if name != "heartbeat" else stand(send))
+
+        def stand(send: Send) -> Json:
+            may_beat.wait(60)
+            return send()
+
+        with self.other.lock(self.name, timeout=30):
+            threading.Timer(0.5, may_beat.set).start()
+            # The move that tells of the loss may also break the connection of an attempt.
+            self.assertRaises((totemic.LockLostError, totemic.UnknownOutcomeError), entries.put, "key", "late")
+        self.assertRaises(totemic.LockLostError, entries.put, "key", "later")
+        lock.release()
+        self.assertEqual(entries.get("key"), "first")
+        entries.put("key", "anew")

@@ -36,7 +36,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from decimal import Decimal
 from typing import Any, Callable, Union
-from uuid import UUID
+from uuid import UUID, uuid4
 
 _Json = dict[str, Any]
 _Path = Union[str, "os.PathLike[str]"]
@@ -774,12 +774,14 @@ class Lock:
         self._thread = threading.current_thread()
         self._until = -math.inf
         self._is_lost: bool = False
+        self._is_released = False
         self._refusal: _Json | None = None
 
     @property
     def remaining(self) -> float:
         """The seconds for which the lock is certainly held, even if no node is heard again."""
-        return 0.0 if self._is_lost or self._client._attachment.is_inherited() else max(0.0, self._until - _now())
+        is_over = self._is_lost or self._is_released or self._client._attachment.is_inherited()
+        return 0.0 if is_over else max(0.0, self._until - _now())
 
     @property
     def is_held(self) -> bool:
@@ -792,13 +794,32 @@ class Lock:
             raise LockLostError(f"the lease of {self.name!r} has ended, so another client may hold it")
 
     def release(self) -> None:
-        """Lets the lock pass on. Stop using it first."""
-        attachment = self._client._attachment
+        """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first."""
+        attachment, writes = self._client._attachment, self._client._writes
         if attachment.is_inherited():
             return
         with attachment.changed:
-            self._is_lost = True
+            self._is_released = True
             self._client._held.discard(self)
+            would_deadlock = writes.bind_to(self) and writes.is_interrupted()
+        if would_deadlock:
+            _start("release", self._pass_on)
+            return
+        try:
+            self._pass_on()
+        except BaseException:
+            # After a KeyboardInterrupt, the lock must neither stay for good nor overtake the writes.
+            _start("release", self._pass_on)
+            raise
+
+    def _pass_on(self) -> None:
+        """The lease is renewed during the wait, because the lock is still in its session."""
+        attachment = self._client._attachment
+        if not self._client._writes.await_term(self):
+            _LOG.warning("Releasing %r, although a write with an unknown outcome may still be made", self.name)
+        with attachment.changed:
+            self._is_lost = True
+            self._client._writes.forget_settled()
             place = attachment.place if self._session.locks.pop(self._number, None) else None
         if place is not None:
             # If this fails, the next heartbeat lists the lock, and the release is repeated.
@@ -876,13 +897,105 @@ class _Turn:
         self.is_taken = False
 
 
+@dataclass(eq=False)
+class _Write:
+    """One call that changes a state."""
+
+    state: _State
+    deadline: float
+    # The locks that the client held at the call. Their releases wait for this write.
+    terms: list[Lock] = field(default_factory=list)
+    # The write is not sent once one of these is lost.
+    locks: list[Lock] = field(default_factory=list)
+    # None once the call has ended.
+    thread: threading.Thread | None = field(default_factory=threading.current_thread)
+    # Whether a request may still reach the state.
+    is_astray: bool = False
+
+    def check_locks(self) -> None:
+        for lock in self.locks:
+            if lock._is_lost and lock._is_released:
+                raise LockLostError(f"{lock.name!r} has passed on since the call, so nothing was written: begin anew")
+            if lock._is_lost:
+                raise LockLostError(
+                    f"the lock {lock.name!r} is lost, so nothing was written: release it, and begin the work anew"
+                )
+
+
+class _Writes:
+    """The writes that may still be made. The orderly end of a term must not overtake those that were called in it."""
+
+    def __init__(self, attachment: _Attachment) -> None:
+        self.is_closed = False
+        self._changed = attachment.changed
+        self._open: set[_Write] = set()
+
+    def begin(self, write: _Write) -> None:
+        with self._changed:
+            if self.is_closed:
+                raise NotDoneError("the client is closed", "REFUSED")
+            self._open.add(write)
+
+    def end(self, write: _Write) -> None:
+        with self._changed:
+            write.thread = None
+            self.forget_settled()
+            self._changed.notify_all()
+
+    def on_answered(self, write: _Write) -> None:
+        """A state that has answered a write refuses all with smaller numbers."""
+        with self._changed:
+            for each in self._open:
+                each.is_astray &= each.state._path != write.state._path
+            self.forget_settled()
+
+    def forget_settled(self) -> None:
+        with self._changed:
+            self._open -= {
+                each
+                for each in self._open
+                if each.thread is None and (not each.is_astray or all(lock._is_lost for lock in each.terms))
+            }
+
+    def is_interrupted(self) -> bool:
+        """Whether this is a signal handler within a write, which cannot go on before the handler returns."""
+        with self._changed:
+            return any(each.thread is threading.current_thread() for each in self._open)
+
+    def _of_term(self, lock: Lock) -> list[_Write]:
+        with self._changed:
+            return [] if lock._is_lost else [each for each in self._open if lock in each.terms]
+
+    def bind_to(self, lock: Lock) -> bool:
+        """The writes of this term are given up if the lock passes on before them. Returns whether there are any."""
+        writes = self._of_term(lock)
+        for each in writes:
+            each.locks = [*each.locks, lock]
+        return bool(writes)
+
+    def await_term(self, lock: Lock) -> bool:
+        """Waits until each write of the term is made, or never will be. False if that is unknown after the timeout."""
+        with self._changed:
+            # The last attempt of a write may begin just before its deadline.
+            deadline = max((each.deadline for each in self._of_term(lock)), default=0) + _CALL_MAX + 2 * _OVERDUE
+            while any(each.thread for each in self._of_term(lock)):
+                if _now() >= deadline:
+                    return False
+                self._changed.wait(min(deadline - _now(), _OVERDUE))
+        deadline = _now() + lock._client._timeout
+        for state in {each.state._path: each.state for each in self._of_term(lock)}.values():
+            with contextlib.suppress(TotemicError):
+                state._make(_Write(state, deadline, locks=[lock]), *state._idle_write())
+        return not self._of_term(lock)
+
+
 class _State:
     def __init__(self, client: Client, kind: str, name: str) -> None:
         self.name = name
         self._client = client
         self._attachment = client._attachment
         self._kind = kind
-        self._path = f"{kind}/{name}"
+        self._path: str = f"{kind}/{name}"
         # A state that was destroyed must not come back by the next call of each client.
         self._may_create = True
 
@@ -902,49 +1015,67 @@ class _State:
         self._may_create = False
         return answer
 
+    def _idle_write(self) -> tuple[str, _Json]:
+        """A call that changes nothing, but has a number, and so shuts out the earlier requests that are astray."""
+        raise NotImplementedError
+
     def _write(self, name: str, fields: _Json) -> _Json:
+        client = self._client
+        self._attachment.check_process()
+        write = _Write(self, self._deadline())
+        try:
+            # No release may come between the look at the locks and the note of the write.
+            with self._attachment.changed:
+                write.terms, write.locks = list(client._held), client._locks_of_thread()
+                client._writes.begin(write)
+            return self._make(write, name, fields)
+        finally:
+            client._writes.end(write)
+
+    def _make(self, write: _Write, name: str, fields: _Json) -> _Json:
         """Makes a write once. A request lets the state forget all earlier answers, so only one may be under way."""
-        deadline = self._deadline()
+        write.check_locks()
         turn = self._client._turn_of(self._path)
-        if not turn.guard.acquire(timeout=self._client._timeout):
+        if not turn.guard.acquire(timeout=max(0, write.deadline - _now())):
             raise NotDoneError(f"an earlier write to {self._path} has not ended")
         is_nested = turn.is_taken
         try:
             if is_nested:
                 raise NotDoneError(f"a signal handler must not write to {self._path} within another write", "REFUSED")
             turn.is_taken = True
-            while (answer := self._try_to_write(name, {self._kind: self.name, **fields}, deadline)) is None:
+            while (answer := self._try_to_write(write, name, {self._kind: self.name, **fields})) is None:
                 pass
+            self._client._writes.on_answered(write)
             return answer
         finally:
             turn.is_taken = is_nested
             turn.guard.release()
 
-    def _try_to_write(self, name: str, fields: _Json, deadline: float) -> _Json | None:
+    def _try_to_write(self, write: _Write, name: str, fields: _Json) -> _Json | None:
         """None if the state has lost the session, and the write was certainly not made."""
-        session, attached = self._attachment.attach(self._path, self._may_create, deadline)
+        session, attached = self._attachment.attach(self._path, self._may_create, write.deadline)
         self._may_create = False
-        locks = self._client._locks_of_thread()
-        once = {"number": next(self._attachment.numbers), "underLock": bool(locks)}
+        number = next(self._attachment.numbers)
         answer = _refusal("NOT_READY", "")
         may_be_made = False
-        for place in self._attachment.places(deadline, session):
-            if session.states.get(self._path) is not attached or any(lock._is_lost for lock in locks):
+        for place in self._attachment.places(write.deadline, session):
+            if session.states.get(self._path) is not attached or any(lock._is_lost for lock in write.locks):
                 break
+            once = {"number": number, "underLock": bool(write.locks)}
+            # This is set first, because a signal may end the call while it waits for the answer.
+            write.is_astray = True
             answer = place.post(name, {**fields, "session": place.id, "once": once})
             if answer["answer"] not in ("not-done", "session-ended"):
                 return answer
-            may_be_made |= answer.get("reason") == "UNKNOWN"
+            write.is_astray = may_be_made = may_be_made or answer.get("reason") == "UNKNOWN"
             if not _is_passing(answer):
                 break
         if may_be_made:
             raise UnknownOutcomeError(f"the write to {self._path} may or may not have been made: {_why(answer)}")
         if not _is_passing(answer):
             _checked(answer)
-        for lock in locks:
-            if lock._is_lost:
-                lock.check()
-        if session.states.get(self._path) is attached or _now() >= deadline:
+        write.check_locks()
+        if session.states.get(self._path) is attached or _now() >= write.deadline:
             raise self._attachment.failure(_why(answer))
         return None
 
@@ -1007,6 +1138,9 @@ class Map(_State):
     def watch(self, prefix: str | None = None) -> Watch:
         """Follows all entries, or those whose keys are strings with this prefix."""
         return Watch(self, prefix)
+
+    def _idle_write(self) -> tuple[str, _Json]:
+        return "write", {"changes": []}
 
     def _change(self, change: _Json | None, fence: Lock | None) -> _Json:
         fields: _Json = {"changes": [change] if change else []}
@@ -1148,6 +1282,9 @@ class Queue(_State):
         if inspect.iscoroutinefunction(handler):
             raise TypeError(_NOT_RUN)
         return Consumer(self, handler, slots, max_attempts)
+
+    def _idle_write(self) -> tuple[str, _Json]:
+        return "cancel-job", {"id": str(uuid4())}
 
 
 @dataclass(eq=False)
@@ -1395,6 +1532,7 @@ class Client:
         tls = _Trust(ca_file).context
         self._servers = [_Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
         attachment = self._attachment = _Attachment(self._servers, self.name, session_timeout)
+        self._writes = _Writes(attachment)
         _start("heartbeats", attachment.run)
         with attachment.changed:
             attachment.changed.wait_for(lambda: attachment.session or attachment.is_denied, timeout)
@@ -1447,6 +1585,22 @@ class Client:
         attachment = self._attachment
         if attachment.is_inherited():
             return
+        is_settled = False
+        try:
+            is_settled = self._end_writes()
+        finally:
+            self._end_session(is_settled)
+
+    def _end_writes(self) -> bool:
+        """Refuses further writes, and waits for those under locks. Returns whether none of these can still be made."""
+        with self._attachment.changed:
+            self._writes.is_closed = True
+            session = self._attachment.session
+            locks = [lock for lock in session.locks.values() if self._writes.bind_to(lock)] if session else []
+        return not locks or (not self._writes.is_interrupted() and all(map(self._writes.await_term, locks)))
+
+    def _end_session(self, is_settled: bool) -> None:
+        attachment = self._attachment
         with attachment.changed:
             session, place = attachment.session, attachment.place
             states = list(session.states) if session else []
@@ -1455,8 +1609,8 @@ class Client:
                 session.lose(states)
             is_closed, attachment.is_closed = attachment.is_closed, True
             attachment.changed.notify_all()
-        # Closing passes the locks on at once. If another thread may still use one, the session runs out instead.
-        if session is not None and not is_closed and not is_in_use:
+        # Closing passes the locks on at once. If a thread or a write may still use one, the session runs out instead.
+        if session is not None and not is_closed and not is_in_use and is_settled:
             fields = {"session": session.id, "states": states}
             for server in sorted(self._servers, key=lambda each: place is None or each is not place.server):
                 if server.post(0, "close-session", fields, 2 * _OVERDUE)["answer"] == "done":
