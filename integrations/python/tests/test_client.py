@@ -495,3 +495,45 @@ class TermTest(KeeperTest):
         lock.release()
         self.assertEqual(entries.get("key"), "first")
         entries.put("key", "anew")
+
+
+class RetryTimeTest(KeeperTest):
+    def test_a_job_is_dead_after_its_time(self) -> None:
+        attempts: list[int] = []
+
+        def fail_slowly(job: totemic.Job) -> None:
+            attempts.append(job.attempt)
+            time.sleep(3)
+            raise OSError("try again")
+
+        jobs = self.client.queue(self.name)
+        jobs.put("bad")
+        with jobs.consume(fail_slowly, retry_for=1):
+            self.until(lambda: jobs._read("count-jobs", {})["counts"]["dead"])
+        self.assertEqual(attempts, [1])
+
+    def test_the_attempts_fill_the_time(self) -> None:
+        attempts = [totemic._redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
+        self.assertEqual(attempts, [5, 2, 3, 4, 7, 8, 66])
+        self.assertEqual(totemic._redelivery(2, 3600)["maxAttempts"], 2)
+        for unfit in (0, -1, float("inf"), float("nan")):
+            self.assertRaisesRegex(ValueError, "retry_for", totemic._redelivery, None, unfit)
+
+    def test_an_older_node_takes_a_running_consumer_but_no_new_one(self) -> None:
+        def as_version_7(url: str, name: str, fields: Json, send: Send) -> Json:
+            if "retryFor" in repr(fields):
+                return {"answer": "not-done", "reason": "REFUSED", "explanation": "HTTP 400"}
+            return {**send(), "version": 7} if name == "resume-session" else send()
+
+        done: queue.Queue[object] = queue.Queue()
+        jobs = self.client.queue(self.name)
+        attachment = self.client._attachment
+        session = attachment.session
+        with jobs.consume(lambda job: done.put(job.value), retry_for=60):
+            self.intercept(self.client, as_version_7)
+            self.relay.loses_once = b'"status"'
+            self.until(lambda: getattr(attachment.place, "version", None) == 7)
+            jobs.put("job")
+            self.assertEqual((done.get(timeout=30), attachment.session), ("job", session))
+            self.assertRaisesRegex(totemic.NotDoneError, "version 7: upgrade", jobs.consume, print, retry_for=60)
+        jobs.consume(print).close()

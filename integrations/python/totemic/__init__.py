@@ -42,13 +42,17 @@ _Json = dict[str, Any]
 _Path = Union[str, "os.PathLike[str]"]
 
 _LOG = logging.getLogger("totemic")
-_VERSION = 7
+_VERSION = 8
+_OLDEST_VERSION = 7
+_RETRY_TIME_VERSION = 8
 _PAUSE = 0.1
 _HEARTBEAT_WAIT = 0.5
 # A consumer waits so long for more jobs, before it leaves the waiting to the heartbeats.
 _RESTS_AFTER_MS = 250
 _CONSUMERS_MAX = 32
 _BACKOFF_MAX = 6
+_RETRY_PAUSE_MAX = 60
+_INT_MAX = 2**31 - 1
 _OVERDUE = 1.0
 _CALL_MAX = 5.0
 # A queue keeps less of an error. The text of an exception can be longer than a node accepts a request.
@@ -488,10 +492,21 @@ class _Place:
     id: str
     server: _Server
     node: int
+    version: int
     last_status: int = 0
 
     def post(self, name: str, fields: _Json, wait: float = _CALL_MAX) -> _Json:
+        if name == "consume" and self.version < _RETRY_TIME_VERSION:
+            fields = _untimed(fields)
         return self.server.post(self.node, name, fields, wait + _OVERDUE)
+
+
+def _untimed(consumer: _Json) -> _Json:
+    """A running consumer that comes to an older node goes by its attempts, which fill the same time."""
+    return {
+        **consumer,
+        "redelivery": {name: each for name, each in consumer["redelivery"].items() if name != "retryFor"},
+    }
 
 
 class _Attachment:
@@ -560,7 +575,9 @@ class _Attachment:
             wish = {"version": _VERSION, "name": self._name, "timeoutMs": round(self._timeout * 1000)}
             sent = _now()
             answer = self._servers[0].post(0, "open-session", wish, 4 * _OVERDUE)
-            if answer["answer"] == "session-opened" and (answer["version"] < _VERSION or "resumable" not in answer):
+            if answer["answer"] == "session-opened" and (
+                answer["version"] < _OLDEST_VERSION or "resumable" not in answer
+            ):
                 answer = _refusal("NOT_READY", "the Python client needs a later build of Totemic on all nodes")
             if answer["answer"] == "session-opened":
                 session = _Session(answer["session"], sent)
@@ -580,7 +597,7 @@ class _Attachment:
         with self.changed:
             session.id = opened["session"]
             self.session = session
-            self.place = _Place(session, session.id, self._servers[0], opened["node"])
+            self.place = _Place(session, session.id, self._servers[0], opened["node"], opened["version"])
             self._node = opened["node"]
             self._backoff = 1
             self._obstacles.clear()
@@ -681,12 +698,22 @@ class _Attachment:
         if answer["answer"] == "checked" and answer.get("full") and answer["node"] != self._node:
             answer = _refusal("FULL", f"{server.url} has no room for another client")
         if answer["answer"] == "checked":
-            answer = server.post(answer["node"], "resume-session", self._resumption(session), 2 * _OVERDUE)
+            answer = self._resume(session, server, answer["node"])
         if answer["answer"] == "session-opened":
             self._settle(session, answer)
         else:
             self._obstacles[server.url] = _why(answer)
             time.sleep(_PAUSE)
+        return answer
+
+    def _resume(self, session: _Session, server: _Server, node: int) -> _Json:
+        wish = self._resumption(session)
+        answer = server.post(node, "resume-session", wish, 2 * _OVERDUE)
+        # A node tells its version only when it has taken the session, and refuses the fields that it does not know.
+        if answer.get("reason") == "REFUSED" and any("retryFor" in each["redelivery"] for each in wish["consumers"]):
+            wish = self._resumption(session)
+            wish["consumers"] = [_untimed(each) for each in wish["consumers"]]
+            answer = server.post(node, "resume-session", wish, 2 * _OVERDUE)
         return answer
 
     def _resumption(self, session: _Session) -> _Json:
@@ -1275,16 +1302,55 @@ class Queue(_State):
         fields = {"value": _to_wire(value), "delaySeconds": math.ceil(delay)}
         return bool(self._write("put-job", fields if id is None else {**fields, "id": id})["accepted"])
 
-    def consume(self, handler: Callable[[Job], object], *, slots: int = 1, max_attempts: int = 5) -> Consumer:
-        """Runs up to `slots` jobs at once, each on a thread. A job is done when `handler` returns without an error."""
+    def consume(
+        self,
+        handler: Callable[[Job], object],
+        *,
+        slots: int = 1,
+        max_attempts: int | None = None,
+        retry_for: float | None = None,
+    ) -> Consumer:
+        """Runs up to `slots` jobs at once, each on a thread. A job is done when `handler` returns without an error.
+
+        A job is dead after `max_attempts`, or if it fails `retry_for` seconds after its first attempt has begun. With
+        neither, it has five attempts.
+        """
         if slots < 1:
             raise ValueError(f"slots is {slots}, must be at least 1")
         if inspect.iscoroutinefunction(handler):
             raise TypeError(_NOT_RUN)
-        return Consumer(self, handler, slots, max_attempts)
+        policy = _redelivery(max_attempts, retry_for)
+        if retry_for is not None:
+            self._check_retry_time()
+        return Consumer(self, handler, slots, policy)
+
+    def _check_retry_time(self) -> None:
+        place = next(self._attachment.places(self._deadline()), None)
+        if place is None:
+            raise self._attachment.failure(None)
+        if place.version < _RETRY_TIME_VERSION:
+            raise NotDoneError(
+                f"retry_for needs version {_RETRY_TIME_VERSION} of the client protocol, but node {place.node} has"
+                f" version {place.version}: upgrade the nodes, or use max_attempts",
+                "REFUSED",
+            )
 
     def _idle_write(self) -> tuple[str, _Json]:
         return "cancel-job", {"id": str(uuid4())}
+
+
+def _redelivery(max_attempts: int | None, retry_for: float | None) -> _Json:
+    policy = {"ackWait": _INT_MAX, "maxAttempts": 5, "firstBackoff": 1, "maxBackoff": _RETRY_PAUSE_MAX}
+    if retry_for is not None:
+        if not 0 < retry_for <= _INT_MAX:
+            raise ValueError(f"retry_for is {retry_for}, must be more than 0 and at most {_INT_MAX} seconds")
+        policy["retryFor"] = left = math.ceil(retry_for)
+        # While the cluster has an older node, only the attempts count. So their pauses must fill the same time.
+        attempts = pause = 1
+        while left > 0 and pause < _RETRY_PAUSE_MAX:
+            attempts, left, pause = attempts + 1, left - pause, 2 * pause
+        policy["maxAttempts"] = attempts + math.ceil(max(0, left) / _RETRY_PAUSE_MAX)
+    return policy if max_attempts is None else {**policy, "maxAttempts": max_attempts}
 
 
 @dataclass(eq=False)
@@ -1326,11 +1392,10 @@ class _Enrolment:
 class Consumer:
     """Takes jobs until it is closed. A claim lasts for as long as the session does."""
 
-    def __init__(self, queue: Queue, handler: Callable[[Job], object], slots: int, max_attempts: int) -> None:
+    def __init__(self, queue: Queue, handler: Callable[[Job], object], slots: int, policy: _Json) -> None:
         self._queue = queue
         self._attachment = queue._attachment
         self._handler = handler
-        policy = {"ackWait": 2**31 - 1, "maxAttempts": max_attempts, "firstBackoff": 1, "maxBackoff": 60}
         self._fields: _Json = {"queue": queue.name, "slots": slots, "redelivery": policy}
         # The handlers of lost jobs keep their slots here, although the cluster has freed them.
         self._slots = threading.Semaphore(slots)
