@@ -537,3 +537,56 @@ class RetryTimeTest(KeeperTest):
             self.assertEqual((done.get(timeout=30), attachment.session), ("job", session))
             self.assertRaisesRegex(totemic.NotDoneError, "version 7: upgrade", jobs.consume, print, retry_for=60)
         jobs.consume(print).close()
+
+
+class TwoServersTest(KeeperTest):
+    """Two ways to the keeper stand for two keepers."""
+
+    def setUp(self) -> None:
+        super().setUp()
+        second = Relay()
+        self.addCleanup(second.listener.close)
+        self.client = totemic.Client([self.relay.url, second.url], session_timeout=30, timeout=15)
+        self.addCleanup(self.client.close)
+        assert self.client._attachment.place
+        self.first = self.client._attachment.place.server.url
+
+    def test_a_watcher_leaves_a_blocked_replica(self) -> None:
+        def block(url: str, name: str, fields: Json, send: Send) -> Json:
+            is_blocked = url == self.first and name == "heartbeat"
+            return {**send(), "changes": [], "unserved": ["map/" + self.name]} if is_blocked else send()
+
+        entries = self.other.map(self.name)
+        entries.put("key", 1)
+        with self.client.map(self.name).watch() as watch:
+            self.assertIsNotNone(watch.poll(30))
+            self.intercept(self.client, block)
+            # The heartbeat that is under way would still tell of the change.
+            time.sleep(0.6)
+            version = entries.put("key", 2)
+            self.assertEqual(watch.poll(10), ("key", totemic.Entry(2, version)))
+
+    def test_a_reader_leaves_a_blocked_replica(self) -> None:
+        def block(url: str, name: str, fields: Json, send: Send) -> Json:
+            if url != self.first or name != "get":
+                return send()
+            time.sleep(1.2)
+            return {"answer": "not-done", "reason": "NOT_READY", "explanation": "the map has not answered"}
+
+        self.other.map(self.name).put("key", 1)
+        self.intercept(self.client, block)
+        self.assertEqual(self.client.map(self.name).get("key"), 1)
+
+    def test_closing_outlasts_the_failure_of_its_keeper(self) -> None:
+        def fail(url: str, name: str, fields: Json, send: Send) -> Json:
+            if url == self.first:
+                return UNKNOWN
+            if time.monotonic() < ring_is_formed:
+                return {"answer": "not-done", "reason": "NOT_QUORATE", "code": "NOT_QUORATE"}
+            return send()
+
+        self.client.election(self.name)
+        ring_is_formed = time.monotonic() + 1
+        self.intercept(self.client, fail)
+        self.client.close()
+        self.other.election(self.name, timeout=5).release()

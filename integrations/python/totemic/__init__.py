@@ -61,6 +61,7 @@ _FILE_BYTES_MAX = 1 << 22
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
 _IDLE_CONNECTIONS_MAX = 8
 _REFUSALS_ON_A_CONNECTION = 3
+_NODES_OF_A_SERVER = 3
 _NO_VERSION = "0" * 32
 _NOT_RUN = "a handler must do its work before it returns: for a coroutine, use lambda job: asyncio.run(handle(job))"
 _PASSING = ("UNKNOWN", "NOT_READY", "NOT_QUORATE", "FORGOTTEN")
@@ -494,6 +495,8 @@ class _Place:
     node: int
     version: int
     last_status: int = 0
+    # The maps whose last read has waited in vain. Heartbeats tell only of those that are attached or watched.
+    unread: set[str] = field(default_factory=set)
 
     def post(self, name: str, fields: _Json, wait: float = _CALL_MAX) -> _Json:
         if name == "consume" and self.version < _RETRY_TIME_VERSION:
@@ -527,6 +530,8 @@ class _Attachment:
         self.watches: dict[int, Watch] = {}
         self.is_closed = False
         self.is_denied = False
+        # Held during a move, which gives the session another id.
+        self.moving = threading.Lock()
         self.numbers = itertools.count(1)
         self._servers = deque(random.sample(servers, len(servers)))
         self._name = name
@@ -644,7 +649,7 @@ class _Attachment:
         if answer["leaving"] or not answer["serving"]:
             self._obstacles[place.server.url] = f"node {place.node} is leaving, or has no quorum"
             self._leave()
-        elif answer.get("lost") or self._is_served_elsewhere(answer.get("unserved", [])):
+        elif answer.get("lost") or self._is_served_elsewhere([*answer.get("unserved", []), *place.unread.copy()]):
             self._leave()
         return answer
 
@@ -697,11 +702,12 @@ class _Attachment:
             answer = _refusal("NOT_READY", f"{server.url} does not serve {answer['absent'] + answer['unserved']}")
         if answer["answer"] == "checked" and answer.get("full") and answer["node"] != self._node:
             answer = _refusal("FULL", f"{server.url} has no room for another client")
-        if answer["answer"] == "checked":
-            answer = self._resume(session, server, answer["node"])
-        if answer["answer"] == "session-opened":
-            self._settle(session, answer)
-        else:
+        with self.moving:
+            if answer["answer"] == "checked" and not self.is_closed:
+                answer = self._resume(session, server, answer["node"])
+            if answer["answer"] == "session-opened":
+                self._settle(session, answer)
+        if answer["answer"] != "session-opened":
             self._obstacles[server.url] = _why(answer)
             time.sleep(_PAUSE)
         return answer
@@ -752,7 +758,11 @@ class _Attachment:
         """Makes a call that does no harm if it is made twice. With `session`, the call names that session."""
         why = None
         for place in self.places(deadline, session):
+            sent = _now()
             answer = place.post(name, {**fields, "session": place.id} if session else fields)
+            if "map" in fields:
+                is_stuck = _is_passing(answer) and _now() - sent > _OVERDUE
+                (place.unread.add if is_stuck else place.unread.discard)("map/" + fields["map"])
             if not _is_passing(answer):
                 return _checked(answer)
             why = _why(answer)
@@ -1676,12 +1686,27 @@ class Client:
             attachment.changed.notify_all()
         # Closing passes the locks on at once. If a thread or a write may still use one, the session runs out instead.
         if session is not None and not is_closed and not is_in_use and is_settled:
-            fields = {"session": session.id, "states": states}
-            for server in sorted(self._servers, key=lambda each: place is None or each is not place.server):
-                if server.post(0, "close-session", fields, 2 * _OVERDUE)["answer"] == "done":
-                    break
+            self._close_on_any_node(session, states, place)
         for server in self._servers:
             server.hang_up()
+
+    def _close_on_any_node(self, session: _Session, states: list[str], place: _Place | None) -> None:
+        """Just after a node has failed, the others refuse for a moment. So each is asked several times."""
+        deadline = _now() + _CALL_MAX
+        if self._attachment.moving.acquire(timeout=2 * _OVERDUE):
+            self._attachment.moving.release()
+        servers = sorted(self._servers, key=lambda each: place is None or each is not place.server)
+        unreached = 0
+        while True:
+            for server in servers:
+                answer = server.post(0, "close-session", {"session": session.id, "states": states}, 2 * _OVERDUE)
+                if answer["answer"] == "done":
+                    return
+                # Only the refusals of a node have a code.
+                unreached = 0 if "code" in answer or answer.get("reason") == "UNKNOWN" else unreached + 1
+            if not states or unreached >= _NODES_OF_A_SERVER * len(servers) or _now() >= deadline:
+                return
+            time.sleep(_PAUSE)
 
     def __enter__(self) -> Client:
         return self
