@@ -291,7 +291,7 @@ final class Attachment {
         listener.onLost(state, state + " has begun anew, or has ended the session because no node attended it");
     }
 
-    Call resumption(final long epoch) {
+    Call.ResumeSession resumption(final long epoch) {
         return listener.onMoving(epoch);
     }
 

@@ -188,7 +188,13 @@ final class ClientConsumer {
             return attachment == 0
                     ? Optional.empty()
                     : Optional.of(new Call.KeptConsumer(
-                            calls.state.name(), number, Math.max(0, offered), policy(), after, jobs, own.repeats()));
+                            calls.state.name(),
+                            number,
+                            Math.max(0, offered),
+                            own.policy(),
+                            after,
+                            jobs,
+                            own.repeats()));
         }
 
         /** An older node goes by the attempts, which fill the same time. */

@@ -180,7 +180,16 @@ final class LastingHeartbeats implements Heartbeats {
         effects.drainTo(this::apply);
         scout.pause();
         final long epoch = session.nextEpoch(patience, "the client has moved to another node");
-        send(to.line(), attachment.resumption(epoch), 0, (response, sentNs) -> {
+        resume(to, why, attachment.resumption(epoch));
+    }
+
+    private void resume(final Search.Found to, final String why, final Call.ResumeSession call) {
+        send(to.line(), call, 0, (response, sentNs) -> {
+            // A node refuses the fields that it does not know, and tells its version only with the session.
+            if (Attachment.is(response, Transport.Failure.MALFORMED) && !call.equals(call.withoutRetryTimes())) {
+                resume(to, why, call.withoutRetryTimes());
+                return;
+            }
             final Answer answer = Attachment.answerOf(response);
             if (answer instanceof Answer.SessionOpened opened) {
                 onResumed(to, opened, why);

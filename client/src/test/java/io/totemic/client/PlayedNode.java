@@ -56,7 +56,12 @@ final class PlayedNode implements Transport {
     /** Whether {@link #answers} decides about sessions too. */
     boolean isFull;
 
-    private final int version;
+    /** A test lowers this to have another node behind the same address. */
+    int version;
+
+    /** Whether the next heartbeat finds that the node does not have the session. */
+    boolean lacksSession;
+
     private final TreeSet<Timer> timers =
             new TreeSet<>(Comparator.comparingLong(Timer::dueNs).thenComparingLong(Timer::number));
     private long nowNs;
@@ -108,6 +113,12 @@ final class PlayedNode implements Transport {
         if (version == 1 && calls.get(0) instanceof Call.OpenSession open && open.version() != null) {
             return new Failed(Failure.MALFORMED, "HTTP 400");
         }
+        if (version < Call.RETRY_TIME_VERSION
+                && calls.get(0) instanceof Call.ResumeSession resume
+                && resume.consumers().stream()
+                        .anyMatch(kept -> kept.redelivery().retryFor() != null)) {
+            return new Failed(Failure.MALFORMED, "HTTP 400");
+        }
         try {
             final List<Answer> all = CALLS.decodeCalls(WireJson.encodeCalls(calls)).stream()
                     .map(this::answer)
@@ -121,6 +132,10 @@ final class PlayedNode implements Transport {
     }
 
     private Answer answer(final Call call) {
+        if (call instanceof Call.Heartbeat && lacksSession) {
+            lacksSession = false;
+            return Answer.SessionEnded.HERE;
+        }
         if (call instanceof Call.Heartbeat beat) {
             heartbeat = beat;
             return new Answer.Status(

@@ -12,6 +12,7 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.Reason;
+import io.totemic.queue.Redelivery;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
@@ -118,5 +119,37 @@ final class VersionsTest {
         for (final Refusal code : Refusal.values()) {
             assertThat(page).contains("| `" + code + "` | `" + code.because("").reason() + "` |");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 7,", "7, 8, 3600"})
+    void shouldMoveAConsumerWithATimeForRetriesToANodeOfAnotherVersion(
+            final int from, final int to, final Integer retryFor) {
+        final PlayedNode node = new PlayedNode(from);
+        node.resumable = true;
+        node.answers = call -> {
+            if (call instanceof Call.CheckStates) {
+                return new Answer.Checked(1, List.of(), List.of(), null);
+            }
+            if (call instanceof Call.ResumeSession) {
+                return new Answer.SessionOpened("s", 1, 10_000, to, true);
+            }
+            return call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+        };
+
+        TotemicClient.over(node)
+                .queue("mails", String.class)
+                .consume(1, Redelivery.RENEWING.withRetriesFor(Duration.ofHours(1)), job -> {});
+        node.runFor(A_WHILE);
+
+        node.version = to;
+        node.lacksSession = true;
+        node.runFor(A_WHILE);
+
+        assertThat(node.received(Call.OpenSession.class)).hasSize(1);
+        assertThat(node.received(Call.ResumeSession.class).get(0).consumers())
+                .singleElement()
+                .extracting(kept -> kept.redelivery().retryFor())
+                .isEqualTo(retryFor);
     }
 }

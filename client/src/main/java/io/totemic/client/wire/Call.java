@@ -330,6 +330,17 @@ public sealed interface Call {
         public Optional<Access> access() {
             return Optional.empty();
         }
+
+        /** What a node before {@link #RETRY_TIME_VERSION} understands. */
+        public ResumeSession withoutRetryTimes() {
+            return new ResumeSession(
+                    session,
+                    epoch,
+                    name,
+                    states,
+                    locks,
+                    consumers.stream().map(KeptConsumer::withoutRetryTime).toList());
+        }
     }
 
     /** A request that has the fields of its {@link Acquire}. With {@code held}, an earlier node has granted it. */
@@ -365,6 +376,11 @@ public sealed interface Call {
 
         public Consume toCall(final String session) {
             return new Consume(queue, false, null, session, consumer, slots, redelivery, repeats);
+        }
+
+        private KeptConsumer withoutRetryTime() {
+            final RetryPolicy untimed = redelivery == null ? null : redelivery.withRetryTime(null);
+            return new KeptConsumer(queue, consumer, slots, untimed, after, jobs, repeats);
         }
     }
 
