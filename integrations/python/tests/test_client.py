@@ -515,7 +515,7 @@ class RetryTimeTest(KeeperTest):
     def test_the_attempts_fill_the_time(self) -> None:
         attempts = [totemic._redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
         self.assertEqual(attempts, [5, 2, 3, 4, 7, 8, 66])
-        self.assertEqual(totemic._redelivery(2, 3600)["maxAttempts"], 2)
+        self.assertRaisesRegex(ValueError, "only one", totemic._redelivery, 2, 3600)
         for unfit in (0, -1, float("inf"), float("nan")):
             self.assertRaisesRegex(ValueError, "retry_for", totemic._redelivery, None, unfit)
 

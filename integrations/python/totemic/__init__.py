@@ -1322,8 +1322,8 @@ class Queue(_State):
     ) -> Consumer:
         """Runs up to `slots` jobs at once, each on a thread. A job is done when `handler` returns without an error.
 
-        A job is dead after `max_attempts`, or if it fails `retry_for` seconds after its first attempt has begun. With
-        neither, it has five attempts.
+        A job is dead after `max_attempts`, or if it fails `retry_for` seconds after its first attempt has begun.
+        Give at most one of the two. With neither, a job has five attempts.
         """
         if slots < 1:
             raise ValueError(f"slots is {slots}, must be at least 1")
@@ -1352,6 +1352,8 @@ class Queue(_State):
 def _redelivery(max_attempts: int | None, retry_for: float | None) -> _Json:
     policy = {"ackWait": _INT_MAX, "maxAttempts": 5, "firstBackoff": 1, "maxBackoff": _RETRY_PAUSE_MAX}
     if retry_for is not None:
+        if max_attempts is not None:
+            raise ValueError("retry_for takes the place of max_attempts: give only one of the two")
         if not 0 < retry_for <= _INT_MAX:
             raise ValueError(f"retry_for is {retry_for}, must be more than 0 and at most {_INT_MAX} seconds")
         policy["retryFor"] = left = math.ceil(retry_for)
