@@ -100,6 +100,10 @@ public final class ApplicationRun {
         if (stage.isDrawn(DEPLOY_IN) && deploy.isPossible(stage)) {
             play("deploy", deploy, cast);
         }
+        final Episode careless = new CarelessUsers();
+        if (careless.isPossible(stage)) {
+            play("careless users", careless, cast);
+        }
     }
 
     private void play(final String name, final Episode episode, final Episode.Cast cast) {
@@ -134,7 +138,8 @@ public final class ApplicationRun {
                         .plus(Capability.CONTAINED_FAILURES.number())
                         .plus(Capability.LASTING_SESSIONS.number())
                         .plus(Capability.JOINT_GUARANTEES.number())
-                        .plus(Capability.BUSY_NETWORKS.number());
+                        .plus(Capability.BUSY_NETWORKS.number())
+                        .plus(Capability.THIRD_EDITION.number());
                 cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));
             }
         }

@@ -18,17 +18,17 @@ final class Progress {
     private record Turn(Duration from, Duration until, boolean isOver) {}
 
     private final Stage stage;
-    private final List<Workload> workloads;
+    private final List<? extends Served> workloads;
     private final Duration began;
 
     /** When the first turn of a slow holder has begun, and when it was last seen. */
-    private final Map<Workload, Turn> slowTurns = new HashMap<>();
+    private final Map<Served, Turn> slowTurns = new HashMap<>();
 
     private Optional<Instance> slow = Optional.empty();
     private Duration slowTurnMax = Duration.ZERO;
 
     /** For a fault that begins now. Its time counts once the clients that failed earlier have lost their sessions. */
-    Progress(final Stage stage, final List<Workload> workloads) {
+    Progress(final Stage stage, final List<? extends Served> workloads) {
         this.stage = stage;
         this.workloads = workloads;
         began = Collections.max(List.of(stage.now(), stage.hosts().sessionsEndAt()));
@@ -43,7 +43,7 @@ final class Progress {
         slowTurnMax = longest;
     }
 
-    private Duration endOfSlowTurn(final Workload workload) {
+    private Duration endOfSlowTurn(final Served workload) {
         final Duration now = stage.now();
         final boolean isHeld = slow.filter(workload::isHeldBy).isPresent();
         if (isHeld) {
@@ -70,13 +70,14 @@ final class Progress {
                         .anyMatch(workload -> workload.servedUntil().compareTo(end) < 0)) {
             stage.runFor(LOOK);
             look.run();
-            for (final Workload workload : workloads) {
+            for (final Served workload : workloads) {
                 final Duration since = Collections.max(List.of(began, workload.servedUntil(), endOfSlowTurn(workload)));
+                final Duration allowed = standstill.plus(workload.allowance());
                 stage.findings()
                         .check(
-                                stage.now().minus(since).compareTo(standstill) <= 0,
+                                stage.now().minus(since).compareTo(allowed) <= 0,
                                 () -> "Progress: " + workload + " has stood still since " + Findings.seconds(since)
-                                        + ", where " + Findings.seconds(standstill) + " are allowed");
+                                        + ", where " + Findings.seconds(allowed) + " are allowed");
             }
         }
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /** One thing that all instances of the application do, with the checks of what they see. */
-interface Workload {
+interface Workload extends Served {
     /** The part of one instance. */
     interface Worker {
         /** Called every few milliseconds while the instance runs. */
@@ -27,14 +27,6 @@ interface Workload {
 
     /** Called after each step of all instances. */
     default void checkStep() {}
-
-    /** The latest moment up to which the service has certainly gone on. */
-    Duration servedUntil();
-
-    /** Whether this instance has the lock, the office or the role at this moment, under a lease. */
-    default boolean isHeldBy(final Instance instance) {
-        return false;
-    }
 
     /** Whether the work makes replicated state grow, and so stops while the budget is used up. */
     boolean needsRoom();

@@ -40,6 +40,16 @@ public record ClientFaults(SplittableRandom random, int pauseMaxMs, int repairs)
     }
 
     public SimulatedClient start(final SimulatedCluster cluster, final Duration sessionTimeout) {
+        return start(cluster, sessionTimeout, random);
+    }
+
+    /** The same for a client that gets no faults. */
+    public static SimulatedClient startAnywhere(final SimulatedCluster cluster, final SplittableRandom random) {
+        return start(cluster, Limits.SESSION_TIMEOUT, random);
+    }
+
+    private static SimulatedClient start(
+            final SimulatedCluster cluster, final Duration sessionTimeout, final SplittableRandom random) {
         final int size = cluster.all().size();
         final int first = random.nextInt(size);
         return cluster.client(
