@@ -93,14 +93,22 @@ final class RealHandlersTest {
         assertThat(calls.get()).isGreaterThan(80);
     }
 
+    /** Only a success tells bad jobs from an outage. */
     @SimulatedTest(nodes = 3, seeds = 1)
-    void shouldComeToAnEndIfAllJobsAreBad(final SimulatedCluster cluster) {
+    void shouldKeepABacklogOfBadJobsUntilOthersSucceedAndThenComeToAnEnd(final SimulatedCluster cluster) {
         open(cluster);
-        List.of(1, 2, 3).forEach(node -> shop.on(node).consumeAsync(2, job -> failure()));
+        List.of(1, 2, 3).forEach(node -> shop.on(node)
+                .consumeAsync(
+                        2, job -> job.value().startsWith("bad") ? failure() : CompletableFuture.completedFuture(null)));
         IntStream.range(0, 300).forEach(number -> shop.on(1).put("bad " + number));
 
         shop.run(Duration.ofSeconds(35));
+        assertThat(shop.await(shop.on(1).counts()).dead()).isZero();
 
+        for (int second = 0; second < 90; second++) {
+            shop.on(1).put("good " + second);
+            shop.run(SECOND);
+        }
         assertThat(shop.await(shop.on(1).counts())).isEqualTo(new JobCounts(0, 0, 0, 300));
         assertThat(shop.log()).contains("is dead after attempt 5", "further jobs have died");
     }
