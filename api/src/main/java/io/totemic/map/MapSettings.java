@@ -72,7 +72,20 @@ public final class MapSettings<K, V> {
         this.options = options;
     }
 
-    /** Keys and values that are serialised like messages of a group; see {@link TotemicNode#codecOf}. */
+    /** A map that survives the end of all nodes, as that of {@code Coordinator.map} does. */
+    public static <K, V> MapSettings<K, V> ofDurable(final Class<K> keys, final Class<V> values) {
+        return of(keys, values).durable();
+    }
+
+    /** A map whose entries are gone when all nodes have ended. */
+    public static <K, V> MapSettings<K, V> ofInMemory(final Class<K> keys, final Class<V> values) {
+        return of(keys, values);
+    }
+
+    /**
+     * A map <b>in memory</b>, unless {@link #durable()} follows. Prefer {@link #ofDurable} or {@link #ofInMemory}. Keys
+     * and values are serialised like messages of a group; see {@link TotemicNode#codecOf}.
+     */
     public static <K, V> MapSettings<K, V> of(final Class<K> keys, final Class<V> values) {
         return of(PayloadType.of(keys), PayloadType.of(values));
     }

@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * <pre>
  * WorkQueue&lt;Mail&gt; mails = node.queue("mails", Mail.class);
- * mails.consume(4, Redelivery.RENEWING, job -&gt; smtp.send(job.value()));
+ * mails.work(4, job -&gt; smtp.send(job.value()));
  * mails.putAndWait(mail);
  * </pre>
  *
@@ -132,10 +132,15 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** How many jobs there are, after all calls that were answered before this one. */
     CompletionStage<JobCounts> counts();
 
+    /** Like {@link #consume(int, Handler)}, but a handler may take as long as it needs. */
+    default Subscription work(final int slots, final Handler<T> handler) {
+        return consume(slots, Redelivery.RENEWING, handler);
+    }
+
     /**
      * Has up to {@code slots} jobs handled at a time in this process. After the subscription is closed, running
      * handlers finish as usual, and {@link Subscription#closeAsync} tells when they have. A handler has 30 s; to lift
-     * that limit, pass {@link Redelivery#RENEWING}.
+     * that limit, use {@link #work}.
      *
      * @throws IllegalArgumentException unless {@code slots} is 1 to 1 024
      * @throws IllegalStateException if the queue is closed, or has too many consumers in this process

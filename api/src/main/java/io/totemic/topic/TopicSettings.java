@@ -47,7 +47,20 @@ public final class TopicSettings<T> {
         this.replication = replication;
     }
 
-    /** A topic in memory whose values are serialised like those of a map; see {@link TotemicNode#codecOf}. */
+    /** A topic that survives the end of all nodes, as that of {@code Coordinator.topic} does. */
+    public static <T> TopicSettings<T> ofDurable(final Class<T> values) {
+        return of(values).durable();
+    }
+
+    /** A topic whose events are gone when all nodes have ended. */
+    public static <T> TopicSettings<T> ofInMemory(final Class<T> values) {
+        return of(values);
+    }
+
+    /**
+     * A topic <b>in memory</b>, unless {@link #durable()} follows. Prefer {@link #ofDurable} or {@link #ofInMemory}.
+     * Values are serialised like those of a map; see {@link TotemicNode#codecOf}.
+     */
     public static <T> TopicSettings<T> of(final Class<T> values) {
         return of(PayloadType.of(values));
     }

@@ -135,8 +135,8 @@ final class EndOfTermTest {
 
     private ServicePerNode<ReplicatedMap<String, String>> startNodes(final SimulatedCluster simulated) {
         cluster = simulated;
-        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "books", MapSettings.of(String.class, String.class).durable()));
+        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "books", MapSettings.ofDurable(String.class, String.class)));
         cluster.start().await(maps.on(1).put("invoice", "old"), LONG);
         return maps;
     }
@@ -200,7 +200,7 @@ final class EndOfTermTest {
 
     @Test
     void shouldGiveUpAWriteToAMapThatDoesNotServeAndPassTheLockOn() {
-        final MapSettings<String, String> settings = MapSettings.of(String.class, String.class);
+        final MapSettings<String, String> settings = MapSettings.ofInMemory(String.class, String.class);
         withHoldingNode(
                 any -> ReplicatedMap.open(cluster.totemic(1), "new", settings).put("key", ""), (write, read) -> {
                     assertThat(cluster.await(read, Duration.ofSeconds(6))).contains("old");
