@@ -307,7 +307,8 @@ final class ClientLocks extends ThreadLocks {
             sendRelease(lock.id, onDone);
             return;
         }
-        if (session != null) {
+        // The node would go on with the open writes after a release. The end of the session stops them first.
+        if (session != null && !lock.hasOpenWrites()) {
             tellFormerNode(session, lock.id);
         }
         onDone.run();

@@ -83,6 +83,9 @@ final class Lane {
         /** Whether an earlier attempt may have been made. */
         private boolean isInDoubt;
 
+        /** Whether a node may still be working on an attempt whose answer the client no longer awaits. */
+        private boolean isAstray;
+
         /** Why the last attempt was not done; null if there was none. */
         private Answer.NotDone obstacle;
 
@@ -356,7 +359,7 @@ final class Lane {
             final Pending call = batch.get(i);
             call.isInFlight = false;
             if (!queue.contains(call)) {
-                call.write.end();
+                endWrite(call);
             }
             // A thread that did not wait for this write may have made the later one. Numbers rule that out.
             final boolean isOvertaken =
@@ -445,6 +448,8 @@ final class Lane {
     /** A numbered write whose outcome is unknown counts as one that is worth repeating. */
     private Answer answerTo(final Pending call, final int index, final Response response) {
         final Answer answer = answerOf(response, index, call.kind);
+        call.isAstray = answer instanceof Answer.NotDone
+                && (call.isAstray || (response instanceof Failed && isUnknown(answer)));
         if (call.numbering == null || !isUnknown(answer)) {
             return answer;
         }
@@ -493,6 +498,15 @@ final class Lane {
             call.cancelTimer.run();
         }
         if (!call.isInFlight) {
+            endWrite(call);
+        }
+    }
+
+    /** A node gives a write up at its deadline, and until then a release must not overtake it. */
+    private void endWrite(final Pending call) {
+        if (call.isAstray && !call.write.scope().holdings().isEmpty()) {
+            loop.at(call.terms.deadlineNs(), call.write::end);
+        } else {
             call.write.end();
         }
     }

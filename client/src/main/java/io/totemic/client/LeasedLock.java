@@ -234,6 +234,11 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         final var unused = term.openWrites().whenOver().runAfterEitherAsync(revoked, step, loop::run);
     }
 
+    boolean hasOpenWrites() {
+        return term != null
+                && !term.openWrites().whenOver().toCompletableFuture().isDone();
+    }
+
     @Override
     public void publish(final String text) {
         loop.run(() -> locks.publish(this, text));

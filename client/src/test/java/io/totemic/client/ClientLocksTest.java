@@ -58,6 +58,39 @@ final class ClientLocksTest {
         assertThat(node.received(Call.Write.class)).isEmpty();
     }
 
+    /** The node would make the write after the release, but not after the end of the session. */
+    @Test
+    void shouldCloseItsSessionInsteadOfReleasingALockWhoseWriteIsStuck() {
+        node.resumable = true;
+        node.isStuck = Call.Write.class::isInstance;
+        final HeldLock held = lock();
+        client.map("stock", String.class, String.class).put("a", "b");
+        node.runFor(Duration.ofMillis(100));
+
+        held.close();
+        client.closeAsync();
+        node.runFor(Duration.ofSeconds(3));
+
+        assertThat(node.received(Call.Write.class)).hasSize(1);
+        assertThat(node.received(Call.Release.class)).isEmpty();
+        assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+    }
+
+    @Test
+    void shouldReleaseALockOnlyAtTheTimeoutOfAWriteWhoseConnectionHasBroken() {
+        final HeldLock held = lock();
+        node.answers = call -> call instanceof Call.Write ? null : new Answer.Done();
+        client.map("stock", String.class, String.class).put("a", "b");
+
+        held.close();
+        node.runFor(Duration.ofSeconds(25));
+        assertThat(node.received(Call.Write.class)).hasSize(1);
+        assertThat(node.received(Call.Release.class)).isEmpty();
+
+        node.runFor(Duration.ofSeconds(10));
+        assertThat(node.received(Call.Release.class)).isNotEmpty();
+    }
+
     @Test
     void shouldKeepItsSessionOpenUntilTheHolderHasLetGo() {
         final HeldLock held = lock();

@@ -20,6 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** One server in virtual time, whose answers a test decides. Calls and answers pass through JSON. */
 final class PlayedNode implements Transport {
@@ -49,6 +50,9 @@ final class PlayedNode implements Transport {
 
     Boolean overloaded;
     boolean isServing = true;
+
+    /** The calls that the node takes, and never answers. */
+    Predicate<Call> isStuck = call -> false;
 
     /** True for sessions that outlive their node. */
     Boolean resumable;
@@ -88,6 +92,10 @@ final class PlayedNode implements Transport {
 
     @Override
     public Runnable send(final int server, final List<Call> calls, final Consumer<Response> onResponse) {
+        if (calls.stream().anyMatch(isStuck)) {
+            received.addAll(calls);
+            return () -> {};
+        }
         final long delayMs = calls.get(0) instanceof Call.Heartbeat ? 500 : 10;
         return schedule(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> onResponse.accept(respond(calls)));
     }

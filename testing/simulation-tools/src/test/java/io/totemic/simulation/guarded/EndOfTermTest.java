@@ -31,6 +31,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a term ends in order, each write that was called in it is made before the successor begins, or never. */
 @Tag("full")
@@ -100,6 +102,30 @@ final class EndOfTermTest {
     @Test
     void shouldMakeTheWritesOfALeaderWhoseClientCloses() {
         withLeadingClient((client, election) -> client.closeAsync());
+    }
+
+    /** The writes wait in the mailbox of the blocked replica, and the session is closed through another node. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 300, 900, 2_000})
+    void shouldDropTheWritesOfALeaderThatClosesAtABlockedKeeper(final int blockedForMs) {
+        THREE.check(simulated -> {
+            cluster = simulated.keepOn(1, 2, 3).start().awaitOneRing();
+            final TotemicClient first = cluster.client(2, 3, 1).totemic();
+            final TotemicClient next = cluster.client(1).totemic();
+            final Election election = first.election(NAME);
+            cluster.runUntil(election::isLeader, LONG).await(mapOf(first).put("invoice", "old"), LONG);
+            final Election heir = next.election(NAME);
+            cluster.runFor(Duration.ofSeconds(1)).blockReplicas(2).runFor(Duration.ofMillis(blockedForMs));
+
+            if (election.isLeader()) {
+                mapOf(first).put("invoice", "of the first holder");
+            }
+            first.closeAsync();
+            cluster.runUntil(heir::isLeader, LONG).await(mapOf(next).put("invoice", "of the heir"), LONG);
+            cluster.heal().runFor(Duration.ofSeconds(5));
+
+            assertThat(cluster.await(invoiceIn(mapOf(next)), LONG)).contains("of the heir");
+        });
     }
 
     @Test
