@@ -60,8 +60,9 @@ final class QueueLog {
     private void logOutage() {
         if (isInOutage) {
             QUEUE.warn(
-                    "Queue {}: many jobs have failed, and none has succeeded since. Until one does, a consumer that fails"
-                            + " gets only one job now and then, and attempts do not count. Look at what the handlers need",
+                    "Queue {}: many jobs have failed, and none has succeeded since. Until one does, a"
+                            + " consumer that fails gets only one job now and then, and attempts do not count."
+                            + " Look at what the handlers need",
                     queue);
         } else {
             QUEUE.info("Queue {}: jobs succeed again", queue);
