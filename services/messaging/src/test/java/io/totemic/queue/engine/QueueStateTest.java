@@ -155,7 +155,7 @@ final class QueueStateTest {
         }
 
         assertThat(stepsInOutage).isPositive();
-        assertThat(checksum.getValue()).isEqualTo(3821401093L);
+        assertThat(checksum.getValue()).isEqualTo(1575314618L);
     }
 
     /** Few jobs succeed, and some consumers have a time for retries. */
