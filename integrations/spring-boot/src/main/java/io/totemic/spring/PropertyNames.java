@@ -30,6 +30,7 @@ final class PropertyNames {
             "enabled",
             "slots",
             "max-attempts",
+            "retry-for",
             "first-backoff",
             "max-backoff",
             "time-limit",

@@ -291,8 +291,7 @@ final class ListenersTest {
     @Test
     void shouldObserveEachAttemptInTheTraceOfItsProducerAlsoAfterARestartOfTheContext() {
         try (ConfigurableApplicationContext context = start(
-                "alone=true jobs.max-attempts=9 jobs.first-backoff=0 queues.order-mails.max-attempts=2",
-                Traced.class)) {
+                "alone=true jobs.retry-for=1h jobs.first-backoff=0 queues.order-mails.max-attempts=2", Traced.class)) {
             final WorkQueue<Mail> mails = context.getBean(Coordinator.class).queue("orderMails", Mail.class);
             context.stop();
             await(mails.put(new Mail("anna")));

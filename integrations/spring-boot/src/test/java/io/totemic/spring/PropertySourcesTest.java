@@ -68,7 +68,7 @@ final class PropertySourcesTest {
         final Map<String, Object> variables = new HashMap<>();
         PropertyNames.PLAIN.forEach(name -> variables.put(spelling(dash).apply(name), "1"));
         final Duration second = Duration.ofSeconds(1);
-        final var jobs = new TotemicProperties.Jobs(true, 1, 1, second, second, second, second, second);
+        final var jobs = new TotemicProperties.Jobs(true, 1, 1, second, second, second, second, second, second);
         assertThat(bind(variables, Map.of()))
                 .isEqualTo(new TotemicProperties(
                         true,
