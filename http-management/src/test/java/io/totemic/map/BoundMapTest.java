@@ -157,7 +157,9 @@ final class BoundMapTest {
             fenced.asMap().put("floor", "clean");
             assertThat(map.asMap()).containsOnlyKeys("floor");
         } finally {
+            // The loss of its lock would end the writes of the next test.
             system.terminate();
+            system.getWhenTerminated().toCompletableFuture().join();
         }
     }
 }
