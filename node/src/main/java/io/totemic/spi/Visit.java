@@ -8,6 +8,8 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -61,6 +63,7 @@ public final class Visit implements GuestRequest {
     private final boolean isFirst;
     private final Runnable onNews;
     private final AtomicInteger users = new AtomicInteger();
+    private final CompletableFuture<Void> gone = new CompletableFuture<>();
     private volatile Consumer<GuestRequest> host = request -> {};
     private volatile Standing standing = Standing.ATTACHING;
     private volatile GroupMember member;
@@ -111,6 +114,11 @@ public final class Visit implements GuestRequest {
     /** Empty while the visit lasts. */
     public Optional<Ending> ending() {
         return Optional.ofNullable(ending);
+    }
+
+    /** Completes when the replicas have confirmed the end of a closed session. They then take none of its writes. */
+    public CompletionStage<Void> whenGone() {
+        return gone;
     }
 
     /** Whether the locks of the session in this table are certainly still its own. */
@@ -167,6 +175,10 @@ public final class Visit implements GuestRequest {
             standing = now;
             onNews.run();
         }
+    }
+
+    public void onGone() {
+        gone.complete(null);
     }
 
     /** Sets what tells any thread whether the view of the table is in force. */

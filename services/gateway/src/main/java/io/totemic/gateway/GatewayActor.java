@@ -418,8 +418,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         } else if (call instanceof Call.GetLeader get) {
             states.tellLeader(question, get);
         } else if (closed.isPresent()) {
-            sessions.close(closed.get(), (Call.CloseSession) call, question.rights());
-            question.answer(new Answer.Done());
+            question.answer(sessions.close(closed.get(), (Call.CloseSession) call, question.rights()));
         } else {
             makeInSession(question, session, arrivedNs);
         }
@@ -429,7 +428,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         return question.call() instanceof Call.ResumeSession resume
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
                 : resumptions.check(
-                        (Call.CheckStates) question.call(),
+                        ((Call.CheckStates) question.call()).states(),
                         sessions.refusalOfSession().isPresent());
     }
 

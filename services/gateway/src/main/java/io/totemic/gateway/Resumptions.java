@@ -7,6 +7,7 @@ package io.totemic.gateway;
 import io.totemic.TotemicNode;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.replicated.StateKind;
@@ -47,9 +48,9 @@ final class Resumptions {
         return NodeServices.of(node).registry().reasonOf(Keeping.KEEPERS);
     }
 
-    Answer check(final Call.CheckStates call, final boolean isFull) {
+    Answer.Checked check(final List<StateName> names, final boolean isFull) {
         final Set<String> unserved = states.unservedGroups();
-        final Map<Boolean, List<StateName>> areOpen = call.states().stream()
+        final Map<Boolean, List<StateName>> areOpen = names.stream()
                 .collect(Collectors.partitioningBy(state -> states.find(state).isPresent()));
         return new Answer.Checked(
                 node.self().unsigned(),
@@ -89,14 +90,26 @@ final class Resumptions {
         }
     }
 
-    /** The client has closed its session, which may have had its last host elsewhere. */
-    void close(final Visit.Identity identity, final Collection<StateName> names) {
-        for (final StateName name : names) {
-            states.find(name).filter(OpenState::hasGuests).ifPresent(state -> {
-                final Visit visit = new Visit(identity, false, () -> {});
-                visit.end(Visit.Ending.CLOSED);
-                visit.begin(state);
-            });
-        }
+    /**
+     * The client has closed its session, which may have had its last host elsewhere. The answer sends the client to
+     * another node if the locks cannot pass on now, because a map, queue or topic does not serve here.
+     */
+    Answer close(final Visit.Identity identity, final Collection<StateName> names) {
+        final Map<Boolean, List<StateName>> areTables =
+                names.stream().collect(Collectors.partitioningBy(StateName::isTable));
+        final Answer.Checked written = check(areTables.get(false), false);
+        new ClosedSession(identity)
+                .endInOrder(
+                        open(areTables.get(false)), written.absent().isEmpty() ? open(areTables.get(true)) : List.of());
+        return Stream.concat(written.absent().stream(), written.unserved().stream())
+                .findFirst()
+                .<Answer>map(name -> Refusal.STATE_NOT_SERVING.because(
+                        name + " does not serve on this node: close the session through another node"))
+                .orElseGet(Answer.Done::new);
+    }
+
+    /** Those of these states that this node has. */
+    List<OpenState> open(final Collection<StateName> names) {
+        return names.stream().flatMap(name -> states.find(name).stream()).toList();
     }
 }

@@ -160,15 +160,25 @@ final class Sessions {
     }
 
     /** Closes a lasting session in any epoch, even if this node has never had it. */
-    void close(final SessionId id, final Call.CloseSession call, final Rights rights) {
+    Answer close(final SessionId id, final Call.CloseSession call, final Rights rights) {
         final Visit.Identity identity = id.identity(rights, null);
-        final Set<StateName> others = new LinkedHashSet<>(Objects.requireNonNullElse(call.states(), List.of()));
+        final Set<StateName> names = new LinkedHashSet<>(Objects.requireNonNullElse(call.states(), List.of()));
         final ClientSession here = lastingByKey.get(identity.key());
-        if (here != null) {
-            others.removeAll(here.visits.orElseThrow().states());
-            end(here, Visit.Ending.CLOSED);
+        if (here == null) {
+            return parts.resumptions.close(identity, names);
         }
-        parts.resumptions.close(identity, others);
+        final Visits visits = here.visits.orElseThrow();
+        names.removeAll(visits.lost());
+        if (visits.identity.epoch() < id.epoch() || !visits.haveLeftEarlierHosts()) {
+            names.addAll(visits.states());
+            end(here, Visit.Ending.MOVED);
+            return parts.resumptions.close(identity, names);
+        }
+        // All open writes of the session are on this node, which stops them first.
+        names.removeAll(visits.states());
+        end(here, Visit.Ending.CLOSED);
+        final var unused = new ClosedSession(identity).endIn(parts.resumptions.open(names));
+        return new Answer.Done();
     }
 
     void end(final ClientSession session, final Visit.Ending how) {

@@ -166,6 +166,14 @@ final class Visits implements LockScope.Holding {
         return byState.keySet();
     }
 
+    /** Whether the states would refuse a write that an earlier host of the session still sends. */
+    boolean haveLeftEarlierHosts() {
+        return byState.entrySet().stream()
+                .filter(each -> !each.getKey().isTable())
+                .map(each -> each.getValue().visit)
+                .allMatch(visit -> visit.isHosted() || visit.mayCreate());
+    }
+
     /** No write under a lock of this session is sent any more. */
     void stopWrites() {
         isOver = true;

@@ -72,8 +72,8 @@ public final class Reception<S, C, R> {
     /** The epochs of the guests whose visits have run out here, until their end is applied. */
     private final Map<Long, Long> overdue = new HashMap<>();
 
-    /** The guests whose clients have closed their sessions, and whose end the replicas have not confirmed. */
-    private final Set<Long> closed = new HashSet<>();
+    /** The visits whose clients have closed their sessions, and whose end the replicas have not confirmed. */
+    private final Map<Long, Visit> closed = new LinkedHashMap<>();
 
     private final Set<Long> ending = new HashSet<>();
     private BooleanSupplier isInForce = () -> true;
@@ -132,7 +132,7 @@ public final class Reception<S, C, R> {
             // The last host may be another node, or an earlier visit.
             Optional.ofNullable(known).ifPresent(this::drop);
             set(visit, Visit.Standing.DISPLACED);
-            end(key, Place.NONE);
+            close(visit);
         } else if (known != null && known.visit.equals(visit)) {
             review(known);
         } else if (!visit.standing().isFinal()) {
@@ -261,16 +261,22 @@ public final class Reception<S, C, R> {
     }
 
     private void end(final long key, final Place since) {
-        if (ending.add(key) || since.equals(Place.NONE)) {
-            send(() -> new GuestCommand.End(key, since), isDone -> {
-                ending.remove(key);
-                // A change of the ring must not leave the locks of a closed client taken for its whole timeout.
-                if (!isDone && since.equals(Place.NONE) && guests.byKey().containsKey(key)) {
-                    closed.add(key);
-                    tickSoon();
-                }
-            });
+        if (ending.add(key)) {
+            send(() -> new GuestCommand.End(key, since), isDone -> ending.remove(key));
         }
+    }
+
+    private void close(final Visit visit) {
+        final long key = visit.identity().key();
+        send(() -> new GuestCommand.End(key, Place.NONE), isDone -> {
+            if (isDone) {
+                visit.onGone();
+            } else if (guests.byKey().containsKey(key)) {
+                // A change of the ring must not leave the locks of a closed client taken for its whole timeout.
+                closed.put(key, visit);
+                tickSoon();
+            }
+        });
     }
 
     private void tickSoon() {
@@ -292,9 +298,7 @@ public final class Reception<S, C, R> {
         final Map<Long, Vacancy> before = Map.copyOf(vacancies);
         vacancies.clear();
         for (final Guest guest : guests.byKey().values()) {
-            if (isServing && closed.remove(guest.key())) {
-                end(guest.key(), Place.NONE);
-            }
+
             if (guest.isOrphan() || (guest.host().equals(self) && !isVisited(guest))) {
                 final Vacancy last = before.get(guest.key());
                 final long ns = last == null || !last.since.equals(guest.since()) ? 0 : last.ns + countedNs;
@@ -306,7 +310,11 @@ public final class Reception<S, C, R> {
             }
         }
         overdue.keySet().retainAll(vacancies.keySet());
-        closed.retainAll(guests.byKey().keySet());
+        if (isServing) {
+            final List<Visit> unconfirmed = List.copyOf(closed.values());
+            closed.clear();
+            unconfirmed.forEach(this::close);
+        }
         if (isServing && (!vacancies.isEmpty() || stays.values().stream().anyMatch(stay -> !stay.visit.isHosted()))) {
             tickSoon();
         }
