@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.clients;
 
+import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
@@ -24,6 +25,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A client that can reach a serving node loses nothing, even if it does only one thing, or closes at a bad moment. */
 @Tag("full")
@@ -114,6 +117,39 @@ final class ClientInReachTest {
 
             cluster.runFor(Duration.ofSeconds(2));
             assertThat(heir.isLeader()).isTrue();
+        });
+    }
+
+    /**
+     * Keeper 1 sees the same in both cases: keeper 2 falls silent and comes back as a new process, and keeper 3 is
+     * away. Source: {@code docs/decisions/0150-locks-rely-on-no-disk.md}.
+     */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldBeginANewTermIfTheOtherKeepersMayHaveServedMeanwhile(final boolean haveServed) {
+        THREE.check(cluster -> {
+            final Election election = lead(
+                    cluster,
+                    cluster.keepOn(1, 2, 3)
+                            .start()
+                            .awaitOneRing()
+                            .client(LONG, 1)
+                            .totemic());
+            Place latest = election.token().orElseThrow();
+            cluster.partition(nodes(1, 2), nodes(3)).awaitRing(LONG, 1, 2);
+
+            if (haveServed) {
+                cluster.partition(nodes(1), nodes(2, 3));
+                final SimulatedClient rival = cluster.client(2, 3);
+                final Election other = rival.totemic().election("other");
+                cluster.runUntil(other::isLeader, LONG);
+                latest = other.token().orElseThrow();
+                rival.kill();
+            }
+            cluster.crash(2, 3).join().runFor(Duration.ofSeconds(2)).start(2);
+            cluster.runFor(Duration.ofSeconds(5)).runUntil(election::isLeader, LONG);
+
+            assertThat(election.token().orElseThrow()).isGreaterThan(latest);
         });
     }
 
