@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.queue.data.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,5 +55,19 @@ final class ClientConsumerTest {
         assertThat(node.received(Call.TakeJobs.class))
                 .extracting(Call.TakeJobs::waitMs)
                 .startsWith(0L, null, null, 0L, null);
+    }
+
+    @Test
+    void shouldSetNoTimeLimitForTheHandlersOfWork() {
+        final PlayedNode node = new PlayedNode(Call.VERSION);
+        node.answers =
+                call -> call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+
+        TotemicClient.over(node).queue("mails", String.class).work(2, job -> {});
+        node.runFor(Duration.ofSeconds(1));
+
+        final Call.Consume consume = node.received(Call.Consume.class).get(0);
+        assertThat(consume.slots()).isEqualTo(2);
+        assertThat(consume.redelivery().ackWait()).isEqualTo(RetryPolicy.UNLIMITED);
     }
 }
