@@ -147,14 +147,20 @@ public final class Totemic implements Extension, TotemicNode {
     }
 
     @Override
+    public CompletionStage<Duration> membershipTimeout() {
+        return node.membershipTimeout();
+    }
+
+    @Override
+    @Deprecated
     public CompletionStage<Duration> takeoverDelay() {
-        return node.takeoverDelay();
+        return node.membershipTimeout();
     }
 
     @Override
     @Deprecated
     public CompletionStage<Duration> separation() {
-        return node.takeoverDelay();
+        return node.membershipTimeout();
     }
 
     @Override

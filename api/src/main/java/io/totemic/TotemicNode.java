@@ -154,19 +154,28 @@ public interface TotemicNode {
     CompletionStage<Done> subscribeQuorum(ActorRef<VoteQuorum.VerdictChanged> subscriber);
 
     /**
-     * The takeover delay: how long the remaining nodes should wait after the loss of a node before they take over what
-     * it was doing. It is the sum of the token timeout, within which a node that was cut off suspends itself and
-     * notifies its users, and the consensus timeout, as a margin for delays on that node. It does not depend on {@code
-     * totemic.silence}.
+     * The sum of the timeouts {@code token} and {@code consensus}. A node that was cut off suspends itself and notifies
+     * its users within the first, and the second is a margin for delays on that node. So code that takes over the work
+     * of a lost node without a lock should wait this long. Locks pass on sooner if {@code totemic.silence} is set.
      */
+    default CompletionStage<Duration> membershipTimeout() {
+        return takeoverDelay();
+    }
+
+    /**
+     * A former name of {@link #membershipTimeout()}.
+     *
+     * @deprecated this is not the delay after which locks pass on; use {@link #membershipTimeout()}
+     */
+    @Deprecated
     default CompletionStage<Duration> takeoverDelay() {
         return separation();
     }
 
     /**
-     * The former name of {@link #takeoverDelay()}.
+     * A former name of {@link #membershipTimeout()}.
      *
-     * @deprecated use {@link #takeoverDelay()}
+     * @deprecated use {@link #membershipTimeout()}
      */
     @Deprecated
     CompletionStage<Duration> separation();
@@ -175,7 +184,7 @@ public interface TotemicNode {
      * Whether the last process of {@code node} has certainly ended, so that nothing it did can still be going on:
      * either its host has reported the end, with a secret that only that process knew, or the node has left the ring in
      * an orderly way. False if this is not known, and again once the node is heard from. The work of a node that has
-     * ended can be taken over without the {@link #takeoverDelay()}.
+     * ended can be taken over without waiting for the {@link #membershipTimeout()}.
      */
     default boolean hasEnded(final NodeId node) {
         return false;

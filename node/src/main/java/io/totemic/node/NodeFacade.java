@@ -210,14 +210,14 @@ public final class NodeFacade implements TotemicNode {
     }
 
     @Override
-    public CompletionStage<Duration> takeoverDelay() {
-        return protocolActors.thenApply(started -> started.takeoverDelay().get());
+    public CompletionStage<Duration> membershipTimeout() {
+        return protocolActors.thenApply(started -> started.membershipTimeout().get());
     }
 
     @Override
     @Deprecated
     public CompletionStage<Duration> separation() {
-        return takeoverDelay();
+        return membershipTimeout();
     }
 
     @Override

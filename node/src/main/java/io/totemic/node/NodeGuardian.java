@@ -140,7 +140,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     /**
      * What callers use to reach the node.
      *
-     * @param takeoverDelay see {@link TotemicNode#takeoverDelay()}; called by any thread
+     * @param membershipTimeout see {@link TotemicNode#membershipTimeout()}; called by any thread
      * @param replicaLimit see {@link io.totemic.spi.NodeServices#replicaDeadline()}; called by any thread
      * @param ended see {@link TotemicNode#hasEnded(NodeId)}
      * @param lease see {@link Quorum#lease()}
@@ -152,7 +152,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             ActorRef<Cpg.Command> cpg,
             SendLine sends,
             ActorRef<VoteQuorum.Command> votequorum,
-            Supplier<Duration> takeoverDelay,
+            Supplier<Duration> membershipTimeout,
             Supplier<Duration> replicaLimit,
             EndedNodes ended,
             QuorumLease lease,
@@ -337,7 +337,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 cpgCommands,
                 new SendLine(cpgCommands),
                 votequorum.narrow(),
-                () -> this.settings.takeoverDelay(),
+                () -> this.settings.membershipTimeout(),
                 () -> this.settings.replicaLimit(),
                 ended,
                 lease.lease(),

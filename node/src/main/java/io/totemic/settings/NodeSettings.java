@@ -381,8 +381,8 @@ public record NodeSettings(
         return Duration.ofNanos(silenceNs > 0 ? silenceNs : membership.consensusNs());
     }
 
-    /** See {@code TotemicNode.takeoverDelay}. */
-    public Duration takeoverDelay() {
+    /** See {@code TotemicNode.membershipTimeout}. */
+    public Duration membershipTimeout() {
         return Duration.ofNanos(membership.tokenNs() + membership.consensusNs());
     }
 

@@ -183,7 +183,7 @@ final class NodeActors {
                 cpg,
                 new SendLine(cpg),
                 door(protocolActors.votequorum(), "votequorum-door"),
-                protocolActors.takeoverDelay(),
+                protocolActors.membershipTimeout(),
                 protocolActors.replicaLimit(),
                 protocolActors.ended(),
                 protocolActors.lease(),

@@ -44,13 +44,13 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
 
     /** Until the node of Totemic has started. */
-    private static final Duration TAKEOVER_DELAY_UNKNOWN = Duration.ofSeconds(10);
+    private static final Duration MEMBERSHIP_TIMEOUT_UNKNOWN = Duration.ofSeconds(10);
 
     private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
 
     sealed interface Command {}
 
-    private record Ready(Duration takeoverDelay, Throwable failure) implements Command {}
+    private record Ready(Duration membershipTimeout, Throwable failure) implements Command {}
 
     private record Joined(Group<String> group) implements Command {}
 
@@ -91,7 +91,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         this.stableAfter = stableAfter;
         cluster = Cluster.get(system);
         self = nameOf(cluster.selfUniqueAddress());
-        core = coreFor(TAKEOVER_DELAY_UNKNOWN);
+        core = coreFor(MEMBERSHIP_TIMEOUT_UNKNOWN);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
         context.pipeToSelf(PekkoNode.get(context.getSystem()).whenStarted(), Ready::new);
         context.pipeToSelf(
@@ -107,10 +107,10 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
      * Without quorum, a node waits for a new ring first, which takes up to the takeover delay. The others wait for as
      * long once more, so that it has left before they start its shards and singletons.
      */
-    private Outsiders coreFor(final Duration takeoverDelay) {
-        final Duration leaveAfter = stableAfter.plus(takeoverDelay);
+    private Outsiders coreFor(final Duration membershipTimeout) {
+        final Duration leaveAfter = stableAfter.plus(membershipTimeout);
         return new Outsiders(
-                self, leaveAfter.toNanos(), leaveAfter.plus(takeoverDelay).toNanos(), System.nanoTime());
+                self, leaveAfter.toNanos(), leaveAfter.plus(membershipTimeout).toNanos(), System.nanoTime());
     }
 
     @Override
@@ -119,7 +119,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                 .onMessage(Ready.class, m -> {
                     startFailure = m.failure;
                     hasStarted |= m.failure == null;
-                    core = coreFor(m.failure == null ? m.takeoverDelay : TAKEOVER_DELAY_UNKNOWN);
+                    core = coreFor(m.failure == null ? m.membershipTimeout : MEMBERSHIP_TIMEOUT_UNKNOWN);
                     core.onQuorum(isQuorate, System.nanoTime());
                     return this;
                 })
@@ -167,7 +167,8 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
     private Behavior<Command> onLook() {
         if (hasStarted) {
             // A reload changes it, and so does the number of nodes.
-            final Duration delay = node.takeoverDelay().toCompletableFuture().getNow(null);
+            final Duration delay =
+                    node.membershipTimeout().toCompletableFuture().getNow(null);
             core.onTimes(
                     stableAfter.plus(delay).toNanos(),
                     stableAfter.plus(delay.multipliedBy(2)).toNanos());

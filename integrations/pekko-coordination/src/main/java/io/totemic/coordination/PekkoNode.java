@@ -38,8 +38,9 @@ final class PekkoNode implements Extension {
 
     private PekkoNode(final ActorSystem<?> system) {
         node = Totemic.get(system);
-        started =
-                system.settings().config().getBoolean("totemic.pekko.start-node") ? node.start() : node.takeoverDelay();
+        started = system.settings().config().getBoolean("totemic.pekko.start-node")
+                ? node.start()
+                : node.membershipTimeout();
         started.whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("The node of Totemic cannot start: nobody is granted a lease", failure);
@@ -49,12 +50,12 @@ final class PekkoNode implements Extension {
 
     /** The takeover delay at the start. Fails if the node cannot start, unless the application has started it. */
     CompletionStage<Duration> whenStarted() {
-        return started.thenCompose(done -> node.takeoverDelay())
+        return started.thenCompose(done -> node.membershipTimeout())
                 .exceptionallyCompose(failure -> NodeServices.of(node)
                                 .startedWith()
                                 .toCompletableFuture()
                                 .isDone()
-                        ? node.takeoverDelay()
+                        ? node.membershipTimeout()
                         : CompletableFuture.failedFuture(failure));
     }
 

@@ -45,7 +45,7 @@ final class ReconfigureTest {
         final NodeSettings after = settings(cluster, 1);
         assertThat(after.membership().tokenNs()).isEqualTo(3_000_000_000L);
         assertThat(after.totem().flow()).isEqualTo(before.totem().flow());
-        assertThat(cluster.await(cluster.totemic(1).takeoverDelay(), SHORT)).isEqualTo(Duration.ofMillis(6600));
+        assertThat(cluster.await(cluster.totemic(1).membershipTimeout(), SHORT)).isEqualTo(Duration.ofMillis(6600));
         assertThatThrownBy(() -> reconfigure(cluster, config(3000, nodes(2)), 1))
                 .hasStackTraceContaining("node 1 is not in the nodelist");
         assertThat(settings(cluster, 1)).isEqualTo(after);

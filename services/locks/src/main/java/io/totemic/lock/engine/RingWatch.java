@@ -292,7 +292,7 @@ final class RingWatch<M> {
     }
 
     private Duration delayOfNode() {
-        return node.takeoverDelay().toCompletableFuture().getNow(null);
+        return node.membershipTimeout().toCompletableFuture().getNow(null);
     }
 
     /**

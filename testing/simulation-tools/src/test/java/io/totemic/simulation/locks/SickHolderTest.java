@@ -67,7 +67,7 @@ final class SickHolderTest {
     }
 
     private Duration passedOnWithin() {
-        return FOUND_WITHIN.plus(cluster.await(cluster.totemic(1).takeoverDelay(), LIMIT));
+        return FOUND_WITHIN.plus(cluster.await(cluster.totemic(1).membershipTimeout(), LIMIT));
     }
 
     private void expectNamed(final int sick) {
