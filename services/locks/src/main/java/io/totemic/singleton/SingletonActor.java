@@ -10,6 +10,7 @@ import io.totemic.lock.DistributedLock;
 import io.totemic.lock.engine.LockType;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.QuorumLease;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import io.totemic.singleton.ClusterSingleton.Command;
@@ -28,6 +29,7 @@ import io.totemic.singleton.core.InstanceEffect;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -56,6 +58,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     private final ActorRef<DistributedLock.Command> lock;
     private final ActorRef<DistributedLock.Event> owner;
     private final Function<Place, Behavior<M>> behavior;
+    private final CompletableFuture<QuorumLease> lease;
     private final Instance<Place> core = new Instance<>();
     private final Effects<InstanceEffect<Place>> effects = new Effects<>();
     private ActorRef<M> instance;
@@ -78,6 +81,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         super(context);
         this.name = name;
         this.behavior = behavior;
+        lease = node.quorum().lease().toCompletableFuture();
         // A child would stop together with the instance, and pass the lock on while that is still in a step.
         this.lock = node.services().spawn(lock, "totemic-singleton-lock");
         // The instance must not run without its lock: this actor stops when the lock actor stops.
@@ -165,7 +169,10 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
             token = start.token();
             SINGLETON.info("{}: starts on this node, token {}", name, token);
             // The function of the application runs in the instance, where it may be slow or fail.
-            instance = getContext().spawnAnonymous(Behaviors.setup(own -> behavior.apply(start.token())));
+            instance = getContext()
+                    .spawnAnonymous(Behaviors.intercept(
+                            () -> new UnderLease<M>(name, lease),
+                            Behaviors.setup(own -> behavior.apply(start.token()))));
             getContext().watchWith(instance, new InstanceEnded<>());
         } else if (effect instanceof InstanceEffect.Stop<Place>) {
             SINGLETON.info("{}: stops on this node", name);
