@@ -182,7 +182,7 @@ public final class FencedLock implements Lock {
             hold.downgrade();
         }
         if (!wasHeld) {
-            throw new LockLostException(hold.held());
+            throw new LockLostException(hold.held(), ". This undoes no write that has returned without an exception");
         }
     }
 
@@ -230,6 +230,12 @@ public final class FencedLock implements Lock {
     /** The key under which this lock was requested. */
     public String key() {
         return key;
+    }
+
+    /** Whether this is a read lock, which several threads can hold at once. */
+    @InternalApi
+    public boolean isShared() {
+        return mode == Mode.SHARED;
     }
 
     /** Not supported. */

@@ -9,7 +9,11 @@ public final class LockLostException extends IllegalMonitorStateException {
     private static final long serialVersionUID = 1L;
 
     LockLostException(final LockGrant held) {
+        this(held, "");
+    }
+
+    LockLostException(final LockGrant held, final String advice) {
         super("lock " + held.key() + " with token " + held.token() + " may have passed to others: "
-                + held.trouble().orElse("its node has lost the ring or quorum, or is leaving or closed"));
+                + held.trouble().orElse("its node has lost the ring or quorum, or is leaving or closed") + advice);
     }
 }

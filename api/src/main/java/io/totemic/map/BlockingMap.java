@@ -32,23 +32,33 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     private final Duration limit;
     private final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing;
 
+    /** Why this view cannot write; empty if it can. */
+    private final Optional<String> readOnlyBecause;
+
     /** Each call ends within {@code limit}, and within the timeout of the map. */
     BlockingMap(final MapStore<K, V> store, final Duration limit) {
-        this(store, limit, UnaryOperator::identity);
+        this(store, limit, UnaryOperator::identity, Optional.empty());
     }
 
     private BlockingMap(
             final MapStore<K, V> store,
             final Duration limit,
-            final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing) {
+            final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing,
+            final Optional<String> readOnlyBecause) {
         this.store = store;
         this.limit = limit;
         this.fencing = fencing;
+        this.readOnlyBecause = readOnlyBecause;
     }
 
     /** The same map, whose calls carry the fence that this gives for the calling thread. */
     BlockingMap<K, V> fencedBy(final Supplier<Fence> fence) {
-        return new BlockingMap<>(store, limit, new Fencing<K, V>(fence)::begin);
+        return new BlockingMap<>(store, limit, new Fencing<K, V>(fence)::begin, readOnlyBecause);
+    }
+
+    /** The same map, which refuses all writes with this explanation. */
+    BlockingMap<K, V> readOnly(final String why) {
+        return new BlockingMap<>(store, limit, fencing, Optional.of(why));
     }
 
     /** Begins a call that only reads. */
@@ -58,6 +68,9 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     /** Makes a call that may write. All its requests belong to the locks that are held now. */
     <T> T writing(final Function<BlockingCall<K, V>, T> work) {
+        if (readOnlyBecause.isPresent()) {
+            throw new UnsupportedOperationException(readOnlyBecause.get());
+        }
         final UnaryOperator<BlockingCall<K, V>> fenced = fencing.get();
         final Optional<PendingWrite> write = store.heldLocks().map(locks -> Refusals.beginWrite(locks, true));
         try {

@@ -145,7 +145,8 @@ public interface SharedMap<K, V> extends AutoCloseable {
      * once, and use it from any thread. Its first read under a grant costs a write too.
      *
      * <p>A call throws {@link io.totemic.lock.LockLostException} or {@link NotDoneException} if the lock was lost, and
-     * {@code IllegalMonitorStateException} if its thread has not taken the lock.
+     * {@code IllegalMonitorStateException} if its thread has not taken the lock. The view of a read lock throws
+     * {@code UnsupportedOperationException} at any write.
      *
      * @throws IllegalArgumentException if the key of the lock has more than 1 024 bytes of UTF-8
      */

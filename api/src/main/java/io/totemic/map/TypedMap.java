@@ -204,7 +204,11 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public ConcurrentMap<K, V> asMap(final FencedLock lock) {
         final var unused = Fence.removalOf(lock.key());
-        return blocking().fencedBy(() -> Fence.of(lock.key(), lock.token()));
+        final BlockingMap<K, V> view = blocking().fencedBy(() -> Fence.of(lock.key(), lock.token()));
+        return lock.isShared()
+                ? view.readOnly("other threads may hold the read lock " + lock.key()
+                        + " too: write through a view of the write lock")
+                : view;
     }
 
     final BlockingMap<K, V> blocking() {

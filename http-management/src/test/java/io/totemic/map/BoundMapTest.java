@@ -87,6 +87,27 @@ final class BoundMapTest {
         assertThat(map.asMap()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRefuseTheWritesOfAReader(final boolean isOfClient) {
+        final Coordinator totemic = isOfClient ? client : node;
+        final SharedMap<String, String> map = mapOf(totemic, "shared " + isOfClient);
+        map.asMap().put("price", "7");
+        final FencedLock reading =
+                (isOfClient ? client.readWriteLock("prices") : node.locks().readWriteLock("prices")).readLock();
+        final ConcurrentMap<String, String> view = map.asMap(reading);
+
+        reading.lock();
+        try {
+            assertThat(view).containsEntry("price", "7");
+            assertThatThrownBy(() -> view.put("price", "8")).hasMessageContaining("write lock");
+            assertThatThrownBy(view::clear).isInstanceOf(UnsupportedOperationException.class);
+        } finally {
+            reading.unlock();
+        }
+        assertThat(map.asMap()).containsEntry("price", "7");
+    }
+
     /** A holder that is paused just after its last check sends this write. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
