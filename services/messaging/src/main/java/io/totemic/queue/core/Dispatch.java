@@ -43,7 +43,7 @@ final class Dispatch {
             if (leastBusy == null) {
                 return;
             }
-            final StoredJob ready = step.isInOutage() && leastBusy.conduct().isFailing()
+            final StoredJob ready = step.isThirdEdition() && mustRest(step, leastBusy)
                     ? trialJob(step)
                     : step.jobs.in(Phase.READY).first();
             if (ready.trail().failedAt().isEmpty()
@@ -57,7 +57,7 @@ final class Dispatch {
         }
     }
 
-    /** What looks like an outage may be a run of bad jobs. The newest job that is untried would then end it. */
+    /** A run of bad jobs may be to blame for the rests. The newest job that is untried is the least likely to be one. */
     private static StoredJob trialJob(final Step step) {
         return step.jobs.in(Phase.READY).descendingSet().stream()
                 .limit(Step.MOVES_MAX)

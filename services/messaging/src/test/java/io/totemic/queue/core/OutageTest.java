@@ -189,6 +189,21 @@ final class OutageTest {
         assertThat(count("mail")).isZero();
     }
 
+    /** Seed 820270103078 of the application: after each rest, the consumer was given one more retry of a bad job. */
+    @Test
+    void shouldTryAFailingConsumerWithAJobThatHasNotFailed() {
+        consume(1, RENEWING);
+        put(4, "export");
+        apply(new QueueCommand.Offer(2, 1, 0, false, ConsumerTerms.of(RENEWING), List.of()));
+        put(9, "bad");
+        runFor(10);
+
+        put(20, "mail");
+        runFor(17);
+
+        assertThat(count("mail")).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({"1", "30"})
     void shouldTryAJobForItsTimeAndNoLonger(final int bad) {

@@ -39,6 +39,12 @@ final class ApplicationHistoryTest {
         assertHolds(3, 9);
     }
 
+    /** The retries of bad jobs took the one job that a consumer gets after each rest. */
+    @Test
+    void shouldGiveShortJobsTheFreeSlotOfAConsumerThatRests() {
+        assertHolds(4, 820270103078L);
+    }
+
     @Test
     void shouldNameAKeeperWhoseDispatcherIsBlocked() {
         assertHolds(3, 3);
