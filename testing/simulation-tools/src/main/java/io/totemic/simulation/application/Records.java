@@ -26,8 +26,8 @@ final class Records implements Workload {
     /** A node stays the sequencer as long as its calls are less than 250 ms apart. */
     private static final Duration BUSY_PAUSE = Duration.ofMillis(70);
 
-    /** Later long values are shortened again, or a long run would use up a small budget, and rightly be refused. */
-    private static final int WRITES_IN_HALF_A_BUDGET = 2_000;
+    /** Older records are removed, or a long run would use up a small budget, and rightly be refused. */
+    private static final int RECORDS_IN_A_SMALL_BUDGET = 2_000;
 
     private final Stage stage;
     private final Places revisions;
@@ -60,8 +60,11 @@ final class Records implements Workload {
                         revision -> {
                             revisions.onConfirmed(revision, key, before);
                             writes.onConfirmed(key);
-                            if (isLong && stage.setup().hasSmallBudget() && writes.calls() > WRITES_IN_HALF_A_BUDGET) {
-                                instance.await(map.put(key, ""), shortened -> {}, reason -> {});
+                            if (stage.setup().hasSmallBudget() && writes.owed().size() > RECORDS_IN_A_SMALL_BUDGET) {
+                                final String oldest =
+                                        writes.owed().keySet().iterator().next();
+                                writes.settle(oldest);
+                                instance.await(map.remove(oldest), removed -> {}, reason -> {});
                             }
                         },
                         reason -> writes.onNotDone(key, reason));
