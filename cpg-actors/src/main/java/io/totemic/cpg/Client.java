@@ -4,11 +4,15 @@
  */
 package io.totemic.cpg;
 
+import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -21,16 +25,20 @@ final class Client {
 
     private final MemberListener listener;
     private final ActorRef<?> owner;
-    private final CompletableFuture<GroupMember> joined;
+    private final String group;
+    private final List<CompletableFuture<GroupMember>> joined = new ArrayList<>(1);
     private final List<CompletableFuture<Done>> left = new ArrayList<>(1);
     private final List<Runnable> watchers = new ArrayList<>(0);
     private final CreditLine onCredit = new CreditLine();
     private List<MemberEvent> unreported = new ArrayList<>();
+    private MemberEvent.ConfigurationChanged lastChange;
+    private boolean hasJoined;
 
     Client(final Cpg.Join join) {
         listener = join.listener();
         owner = join.owner();
-        joined = join.joined();
+        group = join.group();
+        joined.add(join.joined());
     }
 
     /** The actor whose end is that of the member; null if there is none. */
@@ -42,8 +50,36 @@ final class Client {
         return onCredit;
     }
 
-    CompletableFuture<GroupMember> joined() {
-        return joined;
+    /** Whether the actor of this client asks for the same group again. */
+    boolean isRepeatedBy(final Cpg.Join join) {
+        return listener instanceof ActorListener && listener.equals(join.listener()) && group.equals(join.group());
+    }
+
+    void awaitJoined(final CompletableFuture<GroupMember> future) {
+        joined.add(future);
+    }
+
+    boolean hasJoined() {
+        return hasJoined;
+    }
+
+    /** Returns the futures that are waiting for the join. */
+    List<CompletableFuture<GroupMember>> onJoined() {
+        hasJoined = true;
+        final List<CompletableFuture<GroupMember>> waiting = List.copyOf(joined);
+        joined.clear();
+        return waiting;
+    }
+
+    /** The members as the listener has last heard of them, in the form of its own join. */
+    Optional<MemberEvent> ownJoinAgain(final GroupMember self) {
+        return Optional.ofNullable(lastChange)
+                .map(last -> new MemberEvent.ConfigurationChanged(
+                        group,
+                        last.configuration(),
+                        last.members(),
+                        new TreeMap<>(Map.of(self, ChangeReason.JOIN)),
+                        new TreeMap<>()));
     }
 
     /** Completes {@code future} when the member has left, for whatever reason. */
@@ -63,6 +99,9 @@ final class Client {
 
     /** Adds an event; returns whether it is the first since the last report. */
     boolean add(final MemberEvent event) {
+        if (event instanceof MemberEvent.ConfigurationChanged changed) {
+            lastChange = changed;
+        }
         unreported.add(event);
         return unreported.size() == 1;
     }

@@ -75,7 +75,7 @@ public final class Cpg {
                 final ActorRef<MemberEvent> listener,
                 final long windowBytes,
                 final CompletableFuture<GroupMember> joined) {
-            return new Join(group, events -> events.forEach(listener::tell), listener, windowBytes, joined);
+            return new Join(group, new ActorListener(listener), listener, windowBytes, joined);
         }
     }
 

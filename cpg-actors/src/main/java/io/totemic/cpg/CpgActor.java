@@ -246,6 +246,11 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     }
 
     private Behavior<ProtocolMessage> onJoin(final Cpg.Join join) {
+        for (final Map.Entry<GroupMember, Client> known : clients.entrySet()) {
+            if (known.getValue().isRepeatedBy(join) && core.isStaying(known.getKey())) {
+                return onJoinRepeated(join, known.getKey(), known.getValue());
+            }
+        }
         final Optional<String> refusal = core.refusalOf(join.group(), join.processId());
         if (refusal.isPresent()) {
             completions.fail(join.joined(), new IllegalArgumentException(refusal.get()));
@@ -261,6 +266,19 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         clients.put(member, new Client(join));
         if (join.owner() != null) {
             getContext().watchWith(join.owner(), new Cpg.OwnerEnded(join.owner()));
+        }
+        return applied();
+    }
+
+    /** A restarted actor has forgotten the members, and will never acknowledge what it was processing. */
+    private Behavior<ProtocolMessage> onJoinRepeated(
+            final Cpg.Join join, final GroupMember member, final Client client) {
+        if (client.hasJoined()) {
+            client.ownJoinAgain(member).filter(client::add).ifPresent(first -> received.add(client));
+            completions.add(join.joined(), member);
+            core.onConsumed(member, Integer.MAX_VALUE, time.nowNs(), effects);
+        } else {
+            client.awaitJoined(join.joined());
         }
         return applied();
     }
@@ -395,7 +413,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     @Override
     public void completeJoin(final CpgEffect.CompleteJoin effect) {
-        completions.add(clients.get(effect.member()).joined(), effect.member());
+        clients.get(effect.member()).onJoined().forEach(joined -> completions.add(joined, effect.member()));
     }
 
     @Override

@@ -79,6 +79,8 @@ public final class Subscribers<S, E> {
 
     /** Adds a subscriber, which is told of the latest state. */
     public void add(final ActorRef<E> actor) {
+        // A restarted actor subscribes again, and has forgotten all that it was told.
+        remove(actor);
         final Subscriber added = new Subscriber(actor);
         all.add(added);
         added.update();
@@ -100,5 +102,10 @@ public final class Subscribers<S, E> {
         all.stream().filter(each -> each.isBehind).forEach(each -> step.apply(each.told, latest)
                 .ifPresent(each.actor::tell));
         all.clear();
+    }
+
+    /** For an actor that restarts, and hands its subscribers on to its next incarnation. */
+    public List<ActorRef<E>> actors() {
+        return all.stream().map(each -> each.actor).toList();
     }
 }

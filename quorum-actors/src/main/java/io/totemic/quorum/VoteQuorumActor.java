@@ -74,7 +74,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private final Alarm alarm;
     private final LeaseKeeper lease;
     private final Effects<QuorumEffect> effects = new Effects<>();
-    private final List<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new ArrayList<>();
+    private final Set<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new LinkedHashSet<>();
     private final Map<Integer, ActorRef<VoteChange>> tickets = new HashMap<>();
     private final Set<ActorRef<VoteQuorum.VerdictChanged>> rosterSubscribers = new LinkedHashSet<>();
     private final Set<ActorRef<VoteQuorum.RingBegun>> ringSubscribers = new LinkedHashSet<>();

@@ -695,4 +695,10 @@ public final class ClosedGroups {
                 assembly.brokenChains(),
                 droppedMessages);
     }
+
+    /** Whether this is a member of this node that has not begun to leave. */
+    public boolean isStaying(final GroupMember member) {
+        final LocalMember local = locals.find(member);
+        return local != null && !local.isLeaving && !local.isLeaveWaiting;
+    }
 }
