@@ -8,12 +8,16 @@ import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -53,16 +57,20 @@ public final class GroupStreams {
 
     /**
      * Multicasts the elements in order and emits the result of each. Waits while there is no capacity, so
-     * {@code TryAgain} is never emitted. If delivery is awaited, the next element is sent only after the previous one
-     * has been delivered.
+     * {@code TryAgain} is never emitted. If quorum is demanded, also waits for up to a minute while the ring changes.
+     * If delivery is awaited, the next element is sent only after the previous one has been delivered.
      */
     public static <T> Flow<T, SendResult, NotUsed> multicast(final Group<T> group, final SendOptions options) {
-        return Flow.<T>create().mapAsync(1, message -> untilAccepted(group, message, options));
+        return Flow.fromMaterializer((materializer, attributes) -> {
+                    final Sender<T> sender = new Sender<>(group, options, materializer.system());
+                    return Flow.<T>create().mapAsync(1, message -> sender.untilAccepted(message, 0));
+                })
+                .mapMaterializedValue(unused -> NotUsed.getInstance());
     }
 
     /**
      * Multicasts the elements in order. Completes when all have been accepted. Fails with {@link RefusedException} at
-     * the first message that is refused for any reason but lack of capacity.
+     * the first message that is refused, and for which {@link #multicast} does not wait.
      */
     public static <T> Sink<T, CompletionStage<Done>> sink(final Group<T> group, final SendOptions options) {
         return multicast(group, options)
@@ -75,11 +83,26 @@ public final class GroupStreams {
                 .toMat(Sink.ignore(), Keep.right());
     }
 
-    private static <T> CompletionStage<SendResult> untilAccepted(
-            final Group<T> group, final T message, final SendOptions options) {
-        return group.multicast(message, options)
-                .thenCompose(result -> result instanceof SendResult.TryAgain
-                        ? group.whenOpen().thenCompose(open -> untilAccepted(group, message, options))
-                        : CompletableFuture.completedFuture(result));
+    private record Sender<T>(Group<T> group, SendOptions options, ActorSystem system) {
+        private static final Duration PAUSE = Duration.ofMillis(50);
+
+        /** A minute of pauses. */
+        private static final int PAUSES_MAX = 1_200;
+
+        CompletionStage<SendResult> untilAccepted(final T message, final int pauses) {
+            return group.multicast(message, options).thenCompose(result -> {
+                if (result instanceof SendResult.TryAgain) {
+                    return group.whenOpen().thenCompose(open -> untilAccepted(message, pauses));
+                }
+                return isPending(result) && pauses < PAUSES_MAX
+                        ? Patterns.after(PAUSE, system, () -> untilAccepted(message, pauses + 1))
+                        : CompletableFuture.completedFuture(result);
+            });
+        }
+
+        private static boolean isPending(final SendResult result) {
+            return result instanceof SendResult.NotQuorate refused
+                    && refused.verdict().state() == QuorumVerdict.State.PENDING;
+        }
     }
 }
