@@ -32,8 +32,6 @@ public interface NodeLifecycle {
 
     CompletionStage<ReloadResult> reload(Config config);
 
-    <T> CompletionStage<Group<T>> join(String group, PayloadCodec<T> codec, ActorRef<GroupEvent<T>> listener);
-
     /** The listener, behind the probe if that observes this group. */
     MemberListener watched(String group, MemberListener listener);
 

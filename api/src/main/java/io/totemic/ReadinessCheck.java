@@ -11,8 +11,8 @@ import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /**
- * A readiness check for Pekko Management: the application's node is on a synchronised ring, and all replicas on it
- * serve.
+ * A readiness check for Pekko Management: the application's node lacks nothing on its host, is on a synchronised ring,
+ * and all replicas on it serve. These are the conditions of Totemic's own {@code /ready}.
  *
  * <pre>{@code
  * pekko.management.health-checks.readiness-checks.totemic = "io.totemic.ReadinessCheck"
@@ -38,6 +38,8 @@ public final class ReadinessCheck implements Supplier<CompletionStage<Boolean>> 
             return CompletableFuture.completedFuture(false);
         }
         return totemic.view()
-                .thenApply(view -> view.isSynchronised() && totemic.replicas().areServing());
+                .thenApply(view -> view.isSynchronised()
+                        && totemic.services().hostProblem().isEmpty()
+                        && totemic.replicas().areServing());
     }
 }

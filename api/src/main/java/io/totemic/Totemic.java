@@ -175,8 +175,23 @@ public final class Totemic implements Extension, TotemicNode {
 
     @Override
     public <T> CompletionStage<Group<T>> join(
+            final String group, final Class<T> type, final ActorRef<GroupEvent<T>> listener) {
+        return node.join(group, type, listener);
+    }
+
+    @Override
+    public <T> CompletionStage<Group<T>> join(
             final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
-        return lifecycle.join(group, codec, listener);
+        return join(group, codec, listener, Function.identity());
+    }
+
+    @Override
+    public <T, M> CompletionStage<Group<T>> join(
+            final String group,
+            final PayloadCodec<T> codec,
+            final ActorRef<M> listener,
+            final Function<GroupEvent<T>, M> wrap) {
+        return node.join(group, codec, listener, wrap);
     }
 
     @Override

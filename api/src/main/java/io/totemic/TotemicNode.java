@@ -20,6 +20,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -48,6 +49,9 @@ public interface TotemicNode {
      * events that it has not processed wait in its mailbox. If a slow listener is to slow the senders down instead of
      * filling memory, use a source of {@code io.totemic.stream.GroupStreams}.
      *
+     * <p>A listener that joins the same group again, as after its restart, stays the same member. It is told the
+     * members once more, in the form of its own join.
+     *
      * <p>Fails with {@code IllegalArgumentException} if {@code group} is not 1 to 128 bytes of UTF-8, if this node has
      * too many members, or if it is leaving.
      */
@@ -58,6 +62,29 @@ public interface TotemicNode {
 
     /** Like {@link #join(String, Class, ActorRef)}, with messages that {@code codec} encodes and decodes. */
     <T> CompletionStage<Group<T>> join(String group, PayloadCodec<T> codec, ActorRef<GroupEvent<T>> listener);
+
+    /**
+     * Like {@link #join(String, Class, ActorRef)}, for an actor with messages of its own. Unlike with a message
+     * adapter, one actor can be in several groups of different types.
+     *
+     * @param wrap makes a message of each event; called outside the actor, so it must not touch the actor's state
+     */
+    default <T, M> CompletionStage<Group<T>> join(
+            final String group,
+            final Class<T> type,
+            final ActorRef<M> listener,
+            final Function<GroupEvent<T>, M> wrap) {
+        return join(group, codecOf(type), listener, wrap);
+    }
+
+    /** Like {@link #join(String, Class, ActorRef, Function)}, with messages that {@code codec} encodes and decodes. */
+    default <T, M> CompletionStage<Group<T>> join(
+            final String group,
+            final PayloadCodec<T> codec,
+            final ActorRef<M> listener,
+            final Function<GroupEvent<T>, M> wrap) {
+        throw new UnsupportedOperationException("this node cannot wrap the events of a group");
+    }
 
     /**
      * The codec for messages of {@code type} in this actor system: the serializer that
@@ -74,7 +101,7 @@ public interface TotemicNode {
     /**
      * Joins a group whose messages are bytes. Completes when the join has been delivered on this node. The listener
      * receives all events from its own join on, and leaves the group by stopping. There is no back-pressure: events
-     * that it has not processed wait in its mailbox.
+     * that it has not processed wait in its mailbox. A listener that joins the same group again stays the same member.
      *
      * <p>Fails with {@code IllegalArgumentException} if {@code group} is not 1 to 128 bytes of UTF-8, if this node has
      * too many members, or if it is leaving.
@@ -214,6 +241,11 @@ public interface TotemicNode {
     /** What the classes of the API need of their node. The engines get the rest from {@code NodeServices.of}. */
     @InternalApi
     interface Services {
+
+        /** What the node lacks on its host, so that it is not ready; empty if it lacks nothing. */
+        default String hostProblem() {
+            return "";
+        }
 
         /** Spawns an actor that belongs to the node, and to no actor of the application. */
         <M> ActorRef<M> spawn(Behavior<M> behavior, String name);

@@ -65,7 +65,8 @@ public final class DistributedLock {
 
     /**
      * Requests the lock. The owner is notified of everything that happens to its request, until it receives
-     * {@link Lost} or {@link Released}, or stops.
+     * {@link Lost} or {@link Released}, or stops. A holder that asks again, as after its restart, is told its last
+     * {@link Granted} or {@link Suspended} again.
      */
     public record Acquire(ActorRef<Event> owner) implements Command {
         public Acquire {

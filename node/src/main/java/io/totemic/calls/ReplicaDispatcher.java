@@ -7,7 +7,6 @@ package io.totemic.calls;
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.ThreadFactory;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
@@ -19,7 +18,7 @@ import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
 public final class ReplicaDispatcher extends ExecutorServiceConfigurator {
 
     /** For the actors between the clients of a replica and the ring. They must never wait for each other. */
-    public static final Props PROPS = DispatcherSelector.fromConfig("totemic.replica-dispatcher");
+    public static final Props PROPS = OwnProps.on("totemic.replica-dispatcher");
 
     private final ExecutorServiceConfigurator pools;
 

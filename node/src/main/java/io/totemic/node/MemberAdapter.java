@@ -5,12 +5,12 @@
 package io.totemic.node;
 
 import io.totemic.ByteGroup;
-import io.totemic.GroupEvent;
-import io.totemic.PayloadCodec;
 import io.totemic.calls.WholeSteps;
 import io.totemic.protocol.group.MemberEvent;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Receives the events of a group on behalf of a listener and decodes the messages, so that this is not done on the ring
  * loop. Stops when the listener stops, so that a listener still leaves its group by stopping.
  */
-final class MemberAdapter<T> extends AbstractBehavior<MemberAdapter.Command> {
+final class MemberAdapter extends AbstractBehavior<MemberAdapter.Command> {
 
     sealed interface Command {}
 
@@ -29,6 +29,9 @@ final class MemberAdapter<T> extends AbstractBehavior<MemberAdapter.Command> {
 
     /** The group has been joined. Processed events can be acknowledged only from then on. */
     record Joined(ByteGroup group) implements Command {}
+
+    /** The listener has joined again, perhaps with another codec. */
+    record DeliverBy(Consumer<MemberEvent> delivery) implements Command {}
 
     /** The join has failed. */
     record Refused() implements Command {}
@@ -38,33 +41,34 @@ final class MemberAdapter<T> extends AbstractBehavior<MemberAdapter.Command> {
 
     private static final long ACKNOWLEDGED_BYTES = WINDOW_BYTES / 8;
 
-    private final ActorRef<GroupEvent<T>> listener;
-    private final PayloadCodec<T> codec;
+    private final Runnable onStopped;
+    private Consumer<MemberEvent> delivery;
     private ByteGroup group;
     private long takenBytes;
 
     /** The group sends plain events, which are wrapped on arrival. A {@link Command} passes as it is. */
-    static <T> Behavior<MemberEvent> create(final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
+    static Behavior<MemberEvent> create(
+            final ActorRef<?> listener, final Consumer<MemberEvent> delivery, final Runnable onStopped) {
         final Behavior<Command> adapter = Behaviors.setup(context -> {
             context.watch(listener);
-            return new MemberAdapter<>(context, listener, codec);
+            return new MemberAdapter(context, delivery, onStopped);
         });
         return WholeSteps.only(
                 Behaviors.transformMessages(MemberEvent.class, adapter, events -> events.matchAny(Received::new)));
     }
 
     private MemberAdapter(
-            final ActorContext<Command> context, final ActorRef<GroupEvent<T>> listener, final PayloadCodec<T> codec) {
+            final ActorContext<Command> context, final Consumer<MemberEvent> delivery, final Runnable onStopped) {
         super(context);
-        this.listener = listener;
-        this.codec = codec;
+        this.delivery = delivery;
+        this.onStopped = onStopped;
     }
 
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
                 .onMessage(Received.class, received -> {
-                    listener.tell(GroupEvent.of(received.event(), codec));
+                    delivery.accept(received.event());
                     takenBytes += ByteGroup.windowBytesOf(received.event());
                     acknowledge();
                     return Behaviors.same();
@@ -72,6 +76,14 @@ final class MemberAdapter<T> extends AbstractBehavior<MemberAdapter.Command> {
                 .onMessage(Joined.class, joined -> {
                     group = joined.group;
                     acknowledge();
+                    return Behaviors.same();
+                })
+                .onMessage(DeliverBy.class, later -> {
+                    delivery = later.delivery;
+                    return Behaviors.same();
+                })
+                .onSignal(PostStop.class, signal -> {
+                    onStopped.run();
                     return Behaviors.same();
                 })
                 .onMessage(Refused.class, refused -> Behaviors.stopped())

@@ -38,8 +38,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,6 +60,7 @@ public final class NodeFacade implements TotemicNode {
     private final NodeRequests requests;
     private final NodeFutures futures;
     private final ServicesFacade services;
+    private final TypedMembership memberships = new TypedMembership(this);
 
     /**
      * For the protocol actors with which {@code protocolActors} will be completed.
@@ -101,8 +102,23 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     public <T> CompletionStage<Group<T>> join(
+            final String group, final Class<T> type, final ActorRef<GroupEvent<T>> listener) {
+        return memberships.join(group, type, listener);
+    }
+
+    @Override
+    public <T> CompletionStage<Group<T>> join(
             final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
-        return TypedMembership.join(this, group, codec, listener, UnaryOperator.identity());
+        return join(group, codec, listener, Function.identity());
+    }
+
+    @Override
+    public <T, M> CompletionStage<Group<T>> join(
+            final String group,
+            final PayloadCodec<T> codec,
+            final ActorRef<M> listener,
+            final Function<GroupEvent<T>, M> wrap) {
+        return memberships.join(group, codec, listener, wrap);
     }
 
     @Override
@@ -192,6 +208,10 @@ public final class NodeFacade implements TotemicNode {
     @Override
     public NodeServices services() {
         return services;
+    }
+
+    TypedMembership memberships() {
+        return memberships;
     }
 
     ServicesFacade ownServices() {

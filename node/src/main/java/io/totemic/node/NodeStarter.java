@@ -7,17 +7,15 @@ package io.totemic.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Group;
-import io.totemic.GroupEvent;
 import io.totemic.Instrumentation;
 import io.totemic.NodeLifecycle;
 import io.totemic.NodeProbe;
-import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.Callbacks;
+import io.totemic.calls.OwnProps;
 import io.totemic.discovery.DiscoveryActor;
 import io.totemic.discovery.DiscoverySettings;
 import io.totemic.log.NodeLoggers;
@@ -38,11 +36,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.slf4j.Logger;
 
@@ -51,24 +47,13 @@ import org.slf4j.Logger;
 public final class NodeStarter implements NodeLifecycle {
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
 
-    /**
-     * The node leaves in the first of these phases. The others wait for the same departure, because a phase times out,
-     * after 5 or 10 s by default, and replicas may need longer to hand over.
-     */
-    private static final List<String> LEAVING_PHASES = List.of(
-            CoordinatedShutdown.PhaseClusterLeave(),
-            CoordinatedShutdown.PhaseClusterExiting(),
-            CoordinatedShutdown.PhaseClusterExitingDone(),
-            CoordinatedShutdown.PhaseClusterShutdown(),
-            CoordinatedShutdown.PhaseBeforeActorSystemTerminate());
-
     private static final String CLIENT_BUDGET = "totemic.clients.budget";
     private static final String STARTED_BEFORE = "the node can be started only once";
 
     private record SystemSide(ActorSystem<?> system, AtomicInteger spawned) implements ApplicationSide {
         @Override
         public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-            return spawn(behavior, name, Props.empty());
+            return spawn(behavior, name, OwnProps.DEFAULT);
         }
 
         @Override
@@ -106,6 +91,7 @@ public final class NodeStarter implements NodeLifecycle {
             final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors,
             final CompletableFuture<Done> terminated,
             final NodeResources resources) {
+        HostSettings.exemptFromSerialization(system.classicSystem().settings());
         this.system = system;
         this.resources = resources;
         this.protocolActors = protocolActors;
@@ -115,6 +101,7 @@ public final class NodeStarter implements NodeLifecycle {
         callbacks = Callbacks.of(system);
         node = new NodeFacade(
                 this::self, protocolActors, terminated, new SystemSide(system, new AtomicInteger()), resources);
+        node.memberships().observeWith(this::watched);
         final Config config = system.settings().config();
         if (config.hasPath(CLIENT_BUDGET)) {
             NodeServices.of(node).journal().host().limitClients(config.getBytes(CLIENT_BUDGET));
@@ -160,6 +147,7 @@ public final class NodeStarter implements NodeLifecycle {
         if (!hasWarned.getAndSet(true)) {
             IgnoredSettings.warnOf(
                     system.settings().config(), system.dynamicAccess().classLoader());
+            HostSettings.warningsOf(system.settings().config()).forEach(NodeLoggers.get("totemic.MAIN")::warn);
         }
     }
 
@@ -215,7 +203,7 @@ public final class NodeStarter implements NodeLifecycle {
         memberProbe = instrumentation.probe();
         node.ownServices().onStart(settings.cluster());
         running = instrumentation.file() instanceof RunningSettings changeable ? changeable : null;
-        LEAVING_PHASES.forEach(phase -> CoordinatedShutdown.get(system).addTask(phase, "totemic-leave", this::leave));
+        ShutdownOrder.add(system, this::leave);
         final Executor blocking = blocking();
         blocking.execute(() -> {
             try {
@@ -251,7 +239,7 @@ public final class NodeStarter implements NodeLifecycle {
     }
 
     private Executor blocking() {
-        return system.dispatchers().lookup(DispatcherSelector.blocking());
+        return system.dispatchers().lookup(OwnProps.BLOCKING);
     }
 
     @Override
@@ -309,11 +297,5 @@ public final class NodeStarter implements NodeLifecycle {
                 .member(group)
                 .map(probe -> node.services().spawn(WatchedListener.create(listener, probe), "totemic-watched"))
                 .orElse(listener);
-    }
-
-    @Override
-    public <T> CompletionStage<Group<T>> join(
-            final String group, final PayloadCodec<T> codec, final ActorRef<GroupEvent<T>> listener) {
-        return TypedMembership.join(node, group, codec, listener, events -> watched(group, events));
     }
 }

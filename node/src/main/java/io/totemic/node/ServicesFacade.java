@@ -6,6 +6,7 @@ package io.totemic.node;
 
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.Callbacks;
+import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.journal.NodeJournal;
@@ -30,7 +31,6 @@ import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -79,6 +79,11 @@ final class ServicesFacade implements NodeServices {
     @Override
     public Encryption encryption() {
         return new KeysFacade(requests);
+    }
+
+    @Override
+    public String hostProblem() {
+        return journal.host().problem();
     }
 
     @Override
@@ -165,7 +170,7 @@ final class ServicesFacade implements NodeServices {
                         (refusal, settings) -> refusal.or(() -> settings.addressRefusal(
                                         next, journal.host().links())
                                 .map(reason -> "node " + settings.membership().self() + " " + reason)),
-                        application.system().dispatchers().lookup(DispatcherSelector.blocking()));
+                        application.system().dispatchers().lookup(OwnProps.BLOCKING));
     }
 
     /** Like {@link #refusalOf}, but without trying a new address of this node, which may block. */

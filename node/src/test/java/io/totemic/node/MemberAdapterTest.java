@@ -28,8 +28,10 @@ class MemberAdapterTest {
     /** Regression: the next message was passed on, so the listener missed one without noticing. */
     @Test
     void shouldEndWhenAnErrorHasCostItAMessage() {
-        final BehaviorTestKit<MemberEvent> adapter =
-                BehaviorTestKit.create(MemberAdapter.create(listener.getRef(), new FullHeapAtTwo()));
+        final BehaviorTestKit<MemberEvent> adapter = BehaviorTestKit.create(MemberAdapter.create(
+                listener.getRef(),
+                event -> listener.getRef().tell(GroupEvent.of(event, new FullHeapAtTwo())),
+                () -> {}));
         adapter.run(message(1));
         assertThatThrownBy(() -> adapter.run(message(UNREADABLE_NOW))).isInstanceOf(OutOfMemoryError.class);
         adapter.run(message(3));

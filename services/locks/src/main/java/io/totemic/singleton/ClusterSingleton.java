@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Runs an actor on one node of the cluster, in the part with quorum, and on another node when that one is lost. Spawn
@@ -80,8 +79,7 @@ public final class ClusterSingleton {
     /** Like {@link #create(TotemicNode, String, Supplier)}, for instances that need the token of their grant. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node, final String name, final Function<Place, Behavior<M>> instance) {
-        return Behaviors.setup(context ->
-                new SingletonActor<>(context, node, name, DistributedLock.create(node, groupOf(name)), instance));
+        return SingletonActor.create(node, name, DistributedLock.create(node, groupOf(name)), instance);
     }
 
     /** Like {@link #create(TotemicNode, String, Function)}, with another takeover delay. */
@@ -90,8 +88,7 @@ public final class ClusterSingleton {
             final String name,
             final Duration handOverDelay,
             final Function<Place, Behavior<M>> instance) {
-        return Behaviors.setup(context -> new SingletonActor<>(
-                context, node, name, DistributedLock.create(node, groupOf(name), handOverDelay), instance));
+        return SingletonActor.create(node, name, DistributedLock.create(node, groupOf(name), handOverDelay), instance);
     }
 
     private static String groupOf(final String name) {

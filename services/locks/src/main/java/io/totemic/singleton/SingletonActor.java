@@ -6,6 +6,7 @@ package io.totemic.singleton;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.WholeSteps;
 import io.totemic.lock.DistributedLock;
 import io.totemic.lock.engine.LockType;
 import io.totemic.log.NodeLoggers;
@@ -33,8 +34,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DeathPactException;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -72,7 +75,15 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     private boolean isNodeLeaving;
     private boolean isOver;
 
-    SingletonActor(
+    static <M> Behavior<Command<M>> create(
+            final TotemicNode node,
+            final String name,
+            final Behavior<DistributedLock.Command> lock,
+            final Function<Place, Behavior<M>> instance) {
+        return WholeSteps.only(Behaviors.setup(context -> new SingletonActor<>(context, node, name, lock, instance)));
+    }
+
+    private SingletonActor(
             final ActorContext<Command<M>> context,
             final TotemicNode node,
             final String name,
@@ -99,9 +110,16 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     public Receive<Command<M>> createReceive() {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
+                .onSignal(Terminated.class, signal -> onLockEnded())
                 .onSignal(PostStop.class, signal -> onEnd())
                 .onSignal(PreRestart.class, signal -> onEnd())
                 .build();
+    }
+
+    /** A supervisor might resume this actor, and so the instance is stopped before the failure. */
+    private Behavior<Command<M>> onLockEnded() {
+        Optional.ofNullable(instance).ifPresent(getContext()::stop);
+        throw new DeathPactException(lock.unsafeUpcast());
     }
 
     private Behavior<Command<M>> onEnd() {

@@ -49,6 +49,7 @@ import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -145,6 +146,7 @@ final class MembersActor extends AbstractBehavior<Command> {
                     subscribers.flush();
                     return end(Members.STOPPED);
                 })
+                .onSignal(PreRestart.class, signal -> onRestart())
                 .onMessage(Subscribe.class, subscribe -> {
                     getContext().watchWith(subscribe.subscriber(), new SubscriberEnded(subscribe.subscriber()));
                     subscribers.add(subscribe.subscriber());
@@ -156,6 +158,19 @@ final class MembersActor extends AbstractBehavior<Command> {
                     return this;
                 })
                 .build();
+    }
+
+    /** The next incarnation takes over all users. It joins as a new member, so that the others introduce themselves. */
+    private Behavior<Command> onRestart() {
+        final ActorRef<Command> next = getContext().getSelf();
+        next.tell(new Describe(attributes));
+        handles.forEach(calls -> next.tell(new Attach(calls)));
+        subscribers.actors().forEach(subscriber -> next.tell(new Subscribe(subscriber)));
+        asking.forEach(actor -> next.tell(new GetView(actor)));
+        calling.forEach(call -> next.tell(new Call(call)));
+        Optional.ofNullable(group).ifPresent(Group::leave);
+        user.close();
+        return this;
     }
 
     private Behavior<Command> answer() {

@@ -5,6 +5,7 @@
 package io.totemic.supervision;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.WholeSteps;
 import io.totemic.supervision.core.RestartPolicy;
 import io.totemic.supervision.core.SupervisionSettings;
 import java.time.Duration;
@@ -177,6 +178,7 @@ public final class Supervised<M> {
                 new SupervisedActor.Orders<>(instance, question, stopMessage, whenStuck);
         final Behavior<SupervisedActor.Command> supervisor = Behaviors.setup(context ->
                 Behaviors.withTimers(timers -> new SupervisedActor<>(context, timers, node, settings, orders)));
-        return Behaviors.intercept(SupervisedActor.Wrapping::new, supervisor).narrow();
+        return Behaviors.intercept(SupervisedActor.Wrapping::new, WholeSteps.only(supervisor))
+                .narrow();
     }
 }

@@ -33,11 +33,11 @@ import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.Observation;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -64,7 +64,11 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final Effects<LockEffect> effects = new Effects<>();
     private final TreeMap<Long, ActorRef<Event>> owners = new TreeMap<>();
     private final Map<ActorRef<?>, Long> numbers = new HashMap<>();
-    private final List<ActorRef<State>> subscribers = new ArrayList<>();
+    private final Set<ActorRef<State>> subscribers = new LinkedHashSet<>();
+
+    /** What each holder was told last. It is told again if its restart makes it repeat its request. */
+    private final Map<Long, Event> standings = new HashMap<>();
+
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<?> watch;
     private final Holders holders;
@@ -113,7 +117,10 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                     return m.user().isPresent() ? this : Behaviors.stopped();
                 })
                 .onSignal(PostStop.class, signal -> end())
-                .onSignal(PreRestart.class, signal -> end())
+                .onSignal(PreRestart.class, signal -> {
+                    subscribers.forEach(each -> getContext().getSelf().tell(new DistributedLock.Subscribe(each)));
+                    return end();
+                })
                 .onMessage(ForReplica.class, m -> {
                     replica.on(m.signal());
                     return applied();
@@ -163,6 +170,8 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             final long requestNumber = requests.onAcquire(effects);
             owners.put(requestNumber, acquire.owner());
             numbers.put(acquire.owner(), requestNumber);
+        } else {
+            Optional.ofNullable(standings.get(numbers.get(acquire.owner()))).ifPresent(acquire.owner()::tell);
         }
         return applied();
     }
@@ -170,6 +179,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private Behavior<Command> release(final ActorRef<?> owner) {
         final Long number = numbers.get(owner);
         if (number != null) {
+            standings.remove(number);
             replica.afterWrites(number, () -> {
                 replica.writes.onOver(number, false);
                 requests.onRelease(number, effects);
@@ -239,14 +249,19 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         final Place token = effect.token();
         LOCK.info("{}: held by an actor of this node, token {}", name, token);
         replica.writes.onGranted(effect.requestNumber());
-        owners.get(effect.requestNumber()).tell(new Granted(token));
+        tellHolder(effect.requestNumber(), new Granted(token));
         holders.onGranted(effect.requestNumber(), owners.get(effect.requestNumber()));
     }
 
     @Override
     public void notifySuspended(final LockEffect.TellSuspended effect) {
         LOCK.info("{}: its holder on this node is suspended, the node leaves, or has lost the ring or quorum", name);
-        owners.get(effect.requestNumber()).tell(new Suspended());
+        tellHolder(effect.requestNumber(), new Suspended());
+    }
+
+    private void tellHolder(final long number, final Event standing) {
+        standings.put(number, standing);
+        owners.get(number).tell(standing);
     }
 
     @Override
@@ -265,6 +280,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     }
 
     private ActorRef<Event> forget(final long number) {
+        standings.remove(number);
         final ActorRef<Event> owner = owners.remove(number);
         numbers.remove(owner);
         return owner;

@@ -7,6 +7,7 @@ package io.totemic.lock.engine;
 import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
 import io.totemic.async.OpenWrites;
+import io.totemic.calls.OwnProps;
 import io.totemic.lock.core.RoundProbe;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
@@ -36,7 +37,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -110,7 +110,7 @@ final class LockReplica<S, C, R> {
         cancelTimer = timers::cancel;
         absences = new Absences(() -> toSelf.accept(new StoodAside<>()));
 
-        final var props = DispatcherSelector.sameAsParent();
+        final var props = OwnProps.BESIDE_PARENT;
         client = new ReplicaClient<>(
                 context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
         node.quorum()

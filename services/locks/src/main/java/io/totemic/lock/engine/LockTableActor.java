@@ -55,6 +55,7 @@ import io.totemic.replicated.engine.Observation;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -147,6 +148,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Effects<TableEffect> effects = new Effects<>();
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
+    /** What each actor that holds a lock was told last. It is told again if its restart makes it repeat its request. */
+    private final Map<Long, Event> standings = new HashMap<>();
+
     private final HostedGuests guests = new HostedGuests(new ForGuests());
     private final RingWatch<?> watch;
     private final TableRoom room;
@@ -202,11 +206,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onSignal(PostStop.class, signal -> {
                     shownTokens.hideAll();
                     end(NodeServices.of(node).users().hasEnded() ? ServiceEnd.NODE_ENDED : TableCalls.STOPPED);
-                    stopHandles();
+                    handlesInOrder().forEach(calls -> calls.stop(ended.orElseThrow()));
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
+                    shownTokens.hideAll();
                     end(TableCalls.STOPPED);
+                    handlesInOrder().forEach(calls -> getContext().getSelf().tell(new Attach(calls)));
                     return this;
                 })
                 .build();
@@ -312,10 +318,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return replica.client.closing().isOver() ? Behaviors.stopped() : this;
     }
 
-    private void stopHandles() {
+    private Collection<PendingCalls> handlesInOrder() {
         final TreeMap<Long, PendingCalls> inOrder = new TreeMap<>();
         handles.forEach((calls, number) -> inOrder.put(number, calls));
-        inOrder.values().forEach(calls -> calls.stop(ended.orElseThrow()));
+        return inOrder.values();
     }
 
     private void onLifeCycle(final Command message) {
@@ -400,6 +406,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void releaseAfterWrites(final long number) {
+        standings.remove(number);
         replica.afterWrites(number, () -> release(number));
     }
 
@@ -420,7 +427,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             getContext().watchWith(owner, new OwnerEnded(owner));
             return new TreeMap<>();
         });
-        if (numbers.containsKey(acquire.key())) {
+        final Long earlier = numbers.get(acquire.key());
+        if (earlier != null) {
+            if (standings.containsKey(earlier) && requests.isShared(earlier) == (acquire.mode() == Mode.SHARED)) {
+                acquire.owner().tell(standings.get(earlier));
+            }
             return;
         }
         numbers.put(
@@ -667,6 +678,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             shownTokens.show(effect.requestNumber(), claim.key, effect.token(), tenure);
         }
         if (claim.caller == null) {
+            if (effect.notice() == Notice.GRANTED || effect.notice() == Notice.SUSPENDED) {
+                standings.put(effect.requestNumber(), event);
+            }
             claim.owner.tell(event);
         } else {
             claim.caller.on(event, tenure);
@@ -713,6 +727,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void forget(final long number, final Claim claim) {
         timers.cancel(number);
         claims.remove(number);
+        standings.remove(number);
         holders.onOver(number);
         shownTokens.hide(number);
         if (claim.owner == null) {

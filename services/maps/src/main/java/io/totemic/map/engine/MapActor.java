@@ -178,6 +178,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 .onSignal(PreRestart.class, signal -> {
                     end(MapCalls.STOPPED);
                     handles.forEach(handle -> getContext().getSelf().tell(new Attach<>(handle)));
+                    watchers.actors().forEach(watcher -> getContext().getSelf().tell(new Watch<>(watcher)));
                     return this;
                 })
                 .build();

@@ -40,4 +40,9 @@ final class Audience<S, C, R> {
     void publish(final View<S> view) {
         subscribers.publish(view);
     }
+
+    /** The next incarnation of the actor takes over the subscribers. */
+    void onRestart() {
+        subscribers.actors().forEach(each -> context.getSelf().tell(new Subscribe<>(each)));
+    }
 }

@@ -9,6 +9,7 @@ import io.totemic.async.HeldLocks;
 import io.totemic.async.PendingWrite;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
+import io.totemic.calls.OwnProps;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
 import io.totemic.replicated.ExactlyOnce;
@@ -35,7 +36,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Props;
@@ -76,7 +76,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         audience = new Audience<>(context);
         answers = CallbackBatches.of(context.getSystem());
         view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
-        final Props props = DispatcherSelector.sameAsParent();
+        final Props props = OwnProps.BESIDE_PARENT;
         client = new ReplicaClient<>(
                 context, timers, ForClient::new, node, type, props, new Absences(() -> {}), this::onObserved);
     }
@@ -97,7 +97,10 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
         return newReceiveBuilder()
                 .onAnyMessage(message -> answers.inStep(() -> onMessage(message)))
                 .onSignal(PostStop.class, signal -> onEnd())
-                .onSignal(PreRestart.class, signal -> onEnd())
+                .onSignal(PreRestart.class, signal -> {
+                    audience.onRestart();
+                    return onEnd();
+                })
                 .build();
     }
 

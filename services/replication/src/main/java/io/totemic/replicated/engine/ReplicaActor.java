@@ -221,6 +221,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 .onSignal(PreRestart.class, signal -> {
                     // The actor lives on, so nobody else would end this member, and each round would wait for it.
                     group.leave();
+                    audience.onRestart();
                     return onEnd();
                 })
                 .build();

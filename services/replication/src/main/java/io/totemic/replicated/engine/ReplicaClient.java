@@ -63,6 +63,7 @@ import org.slf4j.Logger;
  * Source: {@code docs/decisions/0110-one-client-layer.md}.
  */
 public final class ReplicaClient<S, C, R> {
+    private static final String CHILD = "replica";
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     private static final Duration PAUSE = Duration.ofMillis(20);
 
@@ -154,17 +155,18 @@ public final class ReplicaClient<S, C, R> {
         later = (task, delay) -> timers.startSingleTimer(task, wrap.apply(new Due<>(task)), delay);
         credit = services.budget().newCredit(() -> soon(Task.SEND));
         absences.watchIfGranting(type.machine());
-        replica = context.spawn(
-                ReplicaActors.create(
-                        node,
-                        type.group(),
-                        new RepeatableMachine<>(type.machine(), type.hasSessions()),
-                        onTheWire(type),
-                        type.usage(),
-                        absences,
-                        news -> toSelf.accept(new Told<>(this, news))),
-                "replica",
-                props);
+        final var behavior = ReplicaActors.create(
+                node,
+                type.group(),
+                new RepeatableMachine<>(type.machine(), type.hasSessions()),
+                onTheWire(type),
+                type.usage(),
+                absences,
+                news -> toSelf.accept(new Told<>(this, news)));
+        // After a restart that does not wait for children, the last replica may still have the name.
+        replica = context.getChild(CHILD).isEmpty()
+                ? context.spawn(behavior, CHILD, props)
+                : context.spawnAnonymous(behavior, props);
         context.watch(replica);
         patience = new Patience<>(
                 timers, type.timeout(), due -> wrap.apply(new PatienceDue<>(due)), calls.navigableKeySet());
