@@ -6,6 +6,7 @@ package io.totemic.management;
 
 import io.totemic.ClusterView;
 import io.totemic.config.NodeConfig;
+import io.totemic.protocol.MemberStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
@@ -22,9 +23,11 @@ final class ClusterPicture {
     private static final String UP = "Up";
 
     private final ClusterView cluster;
+    private final List<MemberStart> oldestFirst;
     private final NodeAddresses addresses;
 
-    ClusterPicture(final ClusterView cluster, final NodeAddresses addresses) {
+    ClusterPicture(final ClusterView cluster, final List<MemberStart> oldestFirst, final NodeAddresses addresses) {
+        this.oldestFirst = oldestFirst;
         this.cluster = Objects.requireNonNull(cluster, "cluster");
         this.addresses = Objects.requireNonNull(addresses, "addresses");
     }
@@ -49,12 +52,18 @@ final class ClusterPicture {
             }
         }
         final String representative = ring.isEmpty() ? null : observers.get(0);
+        final String oldest = oldestFirst.stream()
+                .map(MemberStart::node)
+                .filter(ring::contains)
+                .findFirst()
+                .map(id -> member(id).node())
+                .orElse(representative);
         return new MembersView(
                 self,
                 members,
                 unreachable,
                 representative,
-                representative,
+                oldest,
                 Map.of(),
                 ring.isEmpty() ? null : String.valueOf(cluster.membership().installedRingId()),
                 cluster.membership().state().name(),
@@ -62,6 +71,11 @@ final class ClusterPicture {
     }
 
     private MemberView member(final NodeId id) {
+        final String start = oldestFirst.stream()
+                .filter(member -> member.node().equals(id))
+                .findFirst()
+                .map(member -> Long.toUnsignedString(member.life()))
+                .orElse("");
         for (final NodeConfig node : cluster.configured()) {
             if (node.nodeId().equals(id)) {
                 return new MemberView(
@@ -72,9 +86,11 @@ final class ClusterPicture {
                         id.unsigned(),
                         node.name(),
                         node.ringAddresses(),
-                        node.quorumVotes());
+                        node.quorumVotes(),
+                        start);
             }
         }
-        return new MemberView(addresses.ofStranger(id), id.toString(), UP, List.of(), id.unsigned(), "", List.of(), 0);
+        return new MemberView(
+                addresses.ofStranger(id), id.toString(), UP, List.of(), id.unsigned(), "", List.of(), 0, start);
     }
 }

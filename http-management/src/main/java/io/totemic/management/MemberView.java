@@ -18,8 +18,9 @@ import java.util.List;
  * @param name host name from the nodelist; empty if there is none
  * @param addresses addresses from the nodelist, indexed by link number
  * @param votes configured votes
+ * @param startUid differs with each start of the node, as the {@code nodeUid} of Pekko does; empty if it is not known
  */
-@JsonPropertyOrder({"node", "nodeUid", "status", "roles", "nodeId", "name", "addresses", "votes"})
+@JsonPropertyOrder({"node", "nodeUid", "status", "roles", "nodeId", "name", "addresses", "votes", "startUid"})
 public record MemberView(
         String node,
         String nodeUid,
@@ -28,10 +29,24 @@ public record MemberView(
         long nodeId,
         String name,
         List<String> addresses,
-        int votes) {
+        int votes,
+        String startUid) {
 
     public MemberView {
         roles = List.copyOf(roles);
         addresses = List.copyOf(addresses);
+    }
+
+    /** Of a member whose start is not known. */
+    public MemberView(
+            final String node,
+            final String nodeUid,
+            final String status,
+            final List<String> roles,
+            final long nodeId,
+            final String name,
+            final List<String> addresses,
+            final int votes) {
+        this(node, nodeUid, status, roles, nodeId, name, addresses, votes, "");
     }
 }

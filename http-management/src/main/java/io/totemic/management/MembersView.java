@@ -16,7 +16,7 @@ import java.util.Map;
  * @param members members of the installed configuration; empty before the first ring
  * @param unreachable configured nodes that are not members
  * @param leader representative of the ring; null before the first ring
- * @param oldest the same as {@code leader}, because the age of members has no meaning on a ring
+ * @param oldest the member that has been in the cluster for longest since its start; null before the first ring
  * @param oldestPerRole always empty, because nodes have no roles
  * @param ringId {@code rep.seq}, with the sequence number in hexadecimal; null before the first ring
  * @param state OPERATIONAL, GATHER, COMMIT or RECOVERY

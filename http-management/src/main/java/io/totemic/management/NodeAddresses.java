@@ -17,6 +17,8 @@ import java.util.Objects;
  */
 public record NodeAddresses(String clusterName, int port) {
 
+    private static final String SCHEME = "totemic://";
+
     public NodeAddresses {
         Objects.requireNonNull(clusterName, "clusterName");
     }
@@ -35,7 +37,12 @@ public record NodeAddresses(String clusterName, int port) {
         return scheme() + "node-" + id + ":" + port;
     }
 
+    /** Pekko takes an address without its scheme too. Only the port tells ours from those of a Pekko Cluster. */
+    String withScheme(final String address) {
+        return address.startsWith(clusterName + "@") && address.endsWith(":" + port) ? SCHEME + address : address;
+    }
+
     private String scheme() {
-        return "totemic://" + clusterName + "@";
+        return SCHEME + clusterName + "@";
     }
 }

@@ -4,6 +4,8 @@
  */
 package io.totemic.management;
 
+import com.typesafe.config.Config;
+import io.totemic.calls.OwnProps;
 import io.totemic.management.live.EventStreams;
 import io.totemic.management.live.Pulse;
 import io.totemic.management.live.RateHistory;
@@ -19,7 +21,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
@@ -70,7 +71,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     }
 
     private void addAll(final ServedCluster cluster, final WriteGuard guard) {
-        final RingRoutes members = new RingRoutes(question, cluster.addresses());
+        final RingRoutes members = new RingRoutes(question, node.quorum(), cluster.addresses());
         final LivePictures pictures = new LivePictures(question, node, status, rates);
         final Route page = new PageRoutes().routes();
         // Not for what programs act on, such as the lease of the quorum.
@@ -104,7 +105,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         add("/cluster/drops", onGet("drops", () -> ask(node.views(), DropsView::of)));
         add("/cluster/capabilities", onGet("capabilities", () -> ask(node.views(), CapabilitiesView::of)));
         final StateRoutes state = new StateRoutes(
-                node.replicas(), question, guard, system.dispatchers().lookup(DispatcherSelector.blocking()));
+                node.replicas(), question, guard, system.dispatchers().lookup(OwnProps.BLOCKING));
         add("/cluster/replicas", state.replicas());
         add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
@@ -130,6 +131,19 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
                 .routes();
         add("/ready", health);
         add("/alive", health);
+        addProbeOfPekko("readiness-path", "/ready", health);
+        addProbeOfPekko("liveness-path", "/alive", health);
+    }
+
+    /** Pekko Management would answer on its configured path, but without asking the node. */
+    private void addProbeOfPekko(final String setting, final String own, final Route health) {
+        final Config management = system.settings().config().getConfig("pekko.management");
+        final String path = withoutSlash(
+                ("/" + management.getString("http.base-path") + "/" + management.getString("health-checks." + setting))
+                        .replaceAll("/+", "/"));
+        if (!byPath.containsKey(path)) {
+            add(path, mapUnmatchedPath(configured -> own, () -> health));
+        }
     }
 
     private void add(final String path, final Route route) {

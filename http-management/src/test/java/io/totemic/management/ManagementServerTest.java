@@ -121,9 +121,9 @@ final class ManagementServerTest {
                         {"selfNode": "totemic://house@127.0.0.1:5405",
                          "members": [
                           {"node": "totemic://house@127.0.0.1:5405", "nodeUid": "1", "status": "Up", "roles": [],
-                           "nodeId": 1, "name": "alpha", "addresses": ["127.0.0.1"], "votes": 1},
+                           "nodeId": 1, "name": "alpha", "addresses": ["127.0.0.1"], "votes": 1, "startUid": ""},
                           {"node": "totemic://house@127.0.0.2:5405", "nodeUid": "2", "status": "Up", "roles": [],
-                           "nodeId": 2, "name": "", "addresses": ["127.0.0.2"], "votes": 2}],
+                           "nodeId": 2, "name": "", "addresses": ["127.0.0.2"], "votes": 2, "startUid": ""}],
                          "unreachable": [
                           {"node": "totemic://house@[::1]:5405",
                            "observedBy": ["totemic://house@127.0.0.1:5405", "totemic://house@127.0.0.2:5405"]}],

@@ -73,6 +73,21 @@ final class PekkoManagementTest {
     }
 
     @Test
+    void shouldAskTheNodeOnThePathsThatPekkoManagementIsGiven() throws Exception {
+        try (PlayedServer server = new PlayedServer("""
+                pekko.management.http.base-path = admin
+                pekko.management.health-checks { readiness-path = "health/ready", liveness-path = "health/alive" }
+                """)) {
+            server.start(AccessSettings.READ_ONLY);
+            for (final String probe : List.of("/ready", "/alive")) {
+                assertThat(server.send("GET", "/admin/health" + probe).body())
+                        .contains("OPERATIONAL")
+                        .isEqualTo(server.send("GET", probe).body());
+            }
+        }
+    }
+
+    @Test
     void shouldGuardChangesByOtherLibrariesIfThereIsAToken(@TempDir final Path folder) throws Exception {
         final Path token = Files.writeString(Files.createTempFile(folder, "token", ""), "0123456789abcdef");
         final String[] bearer = {"Authorization", "Bearer 0123456789abcdef"};

@@ -5,6 +5,7 @@
 package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -65,6 +66,7 @@ public final class LeaseTerm {
     private volatile long tokenNs;
     private volatile long promisedNs = Long.MAX_VALUE;
     private volatile LeaseValue value = LeaseValue.NONE;
+    private volatile List<MemberStart> members = List.of();
 
     /**
      * A lease that is not held.
@@ -111,6 +113,16 @@ public final class LeaseTerm {
         value = next;
         observer.leased(
                 next.basis().primary(), next.basis().notBeforeNs(), next.isInForce() ? next.untilNs() : PAST_NS);
+    }
+
+    /** The members of the installed ring. The one that has been in the cluster for longest comes first. */
+    public List<MemberStart> members() {
+        return members;
+    }
+
+    /** Replaces the members. Only the lease protocol calls this. */
+    public void publishMembers(final List<MemberStart> oldestFirst) {
+        members = List.copyOf(oldestFirst);
     }
 
     /** Sets the lease protocol, which learns the timeouts at once. */

@@ -6,6 +6,7 @@ package io.totemic.protocol;
 
 import io.totemic.annotation.InternalApi;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -96,6 +97,12 @@ public final class QuorumLease {
     @InternalApi
     public LeaseTerm.ForClients forClients() {
         return takeover().map(LeaseTerm.Takeover::forClients).orElse(LeaseTerm.ForClients.NONE);
+    }
+
+    /** The members of the installed ring. The one that has been in the cluster for longest comes first. */
+    @InternalApi
+    public List<MemberStart> members() {
+        return term.members();
     }
 
     /** How long tokens give a lease for. That is less than the consensus timeout of every member. */

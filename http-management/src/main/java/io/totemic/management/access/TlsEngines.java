@@ -5,6 +5,7 @@
 package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.calls.OwnProps;
 import io.totemic.client.wire.SavedText;
 import io.totemic.journal.HostConditions;
 import io.totemic.journal.ServedCertificate;
@@ -26,7 +27,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.slf4j.Logger;
 
 /**
@@ -66,7 +66,7 @@ public final class TlsEngines {
         look.run();
         return system.scheduler()
                 .scheduleWithFixedDelay(
-                        LOOK_EVERY, LOOK_EVERY, look, system.dispatchers().lookup(DispatcherSelector.blocking()));
+                        LOOK_EVERY, LOOK_EVERY, look, system.dispatchers().lookup(OwnProps.BLOCKING));
     }
 
     synchronized ServedCertificate look(final Instant now) {

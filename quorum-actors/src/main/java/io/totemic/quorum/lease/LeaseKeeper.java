@@ -8,6 +8,7 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
+import io.totemic.protocol.MemberStart;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
@@ -26,8 +27,12 @@ import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.core.ServiceId;
 import io.totemic.totem.link.PeerSignal;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -130,8 +135,22 @@ public final class LeaseKeeper {
             detector.onInstalled(ring, time.nowNs());
         }
         log.ringInstalled();
+        publishMembers(ring.members());
         publish();
         return mayContinue;
+    }
+
+    /** Until the ring is synchronised, the processes that are new on it count as the youngest. */
+    private void publishMembers(final NodeSet nodes) {
+        final Set<MemberStart> present = new LinkedHashSet<>();
+        for (final NodeId node : nodes) {
+            final boolean isSelf = node.equals(lease.settings().self());
+            present.add(new MemberStart(
+                    node, isSelf ? environment.life() : environment.lifeOf().applyAsLong(node)));
+        }
+        term.publishMembers(Stream.concat(term.members().stream().filter(present::contains), present.stream())
+                .distinct()
+                .toList());
     }
 
     /** The vote count has its contribution, which {@link #advance} passes on when no promise stands against it. */
@@ -143,6 +162,10 @@ public final class LeaseKeeper {
     public SortedMap<NodeId, byte[]> onSynchronised(final SortedMap<NodeId, byte[]> contributions) {
         final SortedMap<NodeId, byte[]> votes = lease.onSynchronised(contributions, time.nowNs());
         publish();
+        term.publishMembers(term.members().stream()
+                .sorted(Comparator.comparing((MemberStart member) -> lease.seniorityOf(member.node()))
+                        .thenComparing(MemberStart::node))
+                .toList());
         if (contributions.size() > 1) {
             log.silence(lease.settings().silenceNs(), silenceNs());
         }

@@ -84,6 +84,7 @@ public final class Lease {
     }
 
     private final ToLongFunction<NodeId> lifeOf;
+    private final long startedNs;
     private final long forgottenUntilNs;
     private final LongestPromise longest;
     private final ClientLeases ofClients;
@@ -107,6 +108,7 @@ public final class Lease {
 
     private Optional<byte[]> votes = Optional.empty();
     private long contributedSilenceNs;
+    private Seniority seniority = Seniority.NONE;
     private RingId synchronised;
 
     /** That of the last synchronised ring; 0 unless it watches for silence. */
@@ -139,6 +141,7 @@ public final class Lease {
         this.settings = settings;
         this.lifeOf = lifeOf;
         wanted = settings;
+        startedNs = nowNs;
         longest = new LongestPromise(storedNs, settings.consensusNs(), nowNs);
         ofClients = new ClientLeases(settings.clientLeaseNs(), storedForClientsNs, nowNs);
         // The file may have been lost, or a build without it may have run in between.
@@ -388,6 +391,9 @@ public final class Lease {
         promises.onContributed(installed.ringId().seq(), promisesByTokens(contributedSilenceNs), nowNs);
         final long stoppedNs = Math.max(Math.max(earlier.takeoverNs(), promises.stoppedNs()), nowNs);
         final long addedNs = ofClients.addedToTakeoverNs(installed.capabilities(), nowNs);
+        if (seniority.equals(Seniority.NONE) && installed.members().size() > 1) {
+            seniority = new Seniority(installed.ringId().seq(), nowNs - startedNs);
+        }
         final Terms own = new Terms(
                 settings.silenceNs(),
                 settings.patienceNs(),
@@ -396,7 +402,8 @@ public final class Lease {
                 Math.max(forgottenUntilNs + settings.tokenNs(), nowNs) - nowNs,
                 (addedNs == 0 ? stoppedNs : Math.max(stoppedNs, forgottenUntilNs) + addedNs) - nowNs,
                 ofClients.promisedNs(),
-                ofClients.waitNs(nowNs));
+                ofClients.waitNs(nowNs),
+                seniority);
         out.add(new LeaseEffect.Contribute(installed.ringId(), hasPromises() ? own.before(ownVotes) : ownVotes));
     }
 
@@ -568,6 +575,13 @@ public final class Lease {
     /** The time for which a promise gives a lease, and after which a node that does not answer is silent. */
     long termNs() {
         return isWatching() ? silenceNs : tokens.termNs();
+    }
+
+    /** What this member of the last synchronised ring has said of its age. */
+    public Seniority seniorityOf(final NodeId member) {
+        return Optional.ofNullable(earlier.terms().get(member))
+                .map(Terms::seniority)
+                .orElse(Seniority.NONE);
     }
 
     /** The timers in force. */

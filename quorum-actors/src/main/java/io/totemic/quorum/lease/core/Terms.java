@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * What a member says about leases when a ring with promises is synchronised. It precedes the member's votes: its length
- * u8, then these times in ns as u64, little-endian. Readers skip further fields.
+ * u8, then these fields as u64, little-endian, with times in ns. Readers skip further fields.
  *
  * @param silenceNs the silence after which it wants nodes excluded; 0 for none
  * @param patienceNs the longest silence that it can promise to wait for
@@ -32,10 +32,11 @@ public record Terms(
         long forgottenHoldersNs,
         long takeoverNs,
         long clientLeaseNs,
-        long clientWaitNs) {
+        long clientWaitNs,
+        Seniority seniority) {
 
     private static final int BYTES_MIN = 1 + 6 * Long.BYTES;
-    private static final int BYTES = BYTES_MIN + 2 * Long.BYTES;
+    private static final int BYTES = BYTES_MIN + 4 * Long.BYTES;
 
     /** These terms, followed by the rest of a contribution. */
     public byte[] before(final byte[] votes) {
@@ -50,6 +51,8 @@ public record Terms(
                 .putLong(takeoverNs)
                 .putLong(clientLeaseNs)
                 .putLong(clientWaitNs)
+                .putLong(seniority.ringSeq())
+                .putLong(seniority.waitedNs())
                 .put(votes)
                 .array();
     }
@@ -69,7 +72,8 @@ public record Terms(
                 time(buffer),
                 time(buffer),
                 time(buffer),
-                time(buffer)));
+                time(buffer),
+                new Seniority(buffer.remaining() < Long.BYTES ? 0 : buffer.getLong(), time(buffer))));
     }
 
     /** What follows the terms in a contribution; nothing if it is malformed. */

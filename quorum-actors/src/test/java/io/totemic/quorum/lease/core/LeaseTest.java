@@ -156,7 +156,7 @@ class LeaseTest {
             final long silenceNs = withoutSilence.contains(member) ? 0 : settings.silenceNs();
             contributions.put(
                     member,
-                    new Terms(silenceNs, settings.patienceNs(), settings.noticeNs(), 0, 0, 0, 0, 0)
+                    new Terms(silenceNs, settings.patienceNs(), settings.noticeNs(), 0, 0, 0, 0, 0, Seniority.NONE)
                             .before(new byte[0]));
         }
         lease.onSynchronised(contributions, nowNs);
