@@ -207,6 +207,8 @@
       <!-- pekko-management brings an older one; all Pekko HTTP artefacts must be of one version -->
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-http-spray-json_2.13</artifactId><version>${pekko-http.version}</version></dependency>
       <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-management_2.13</artifactId><version>${pekko-management.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-management-cluster-http_2.13</artifactId><version>${pekko-management.version}</version></dependency>
+      <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding_2.13</artifactId><version>${pekko.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>${agrona.version}</version></dependency>

@@ -25,6 +25,8 @@
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-coordination_2.13</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-tools_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-cluster-sharding-typed_2.13</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-http-management</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-management-cluster-http_2.13</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

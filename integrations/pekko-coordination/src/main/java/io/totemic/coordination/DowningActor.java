@@ -4,14 +4,12 @@
  */
 package io.totemic.coordination;
 
-import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
 import io.totemic.coordination.core.Outsiders;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.group.SendResult;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
@@ -29,17 +27,13 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.UniqueAddress;
 import org.slf4j.Logger;
 
 /**
- * Removes members from the Pekko cluster as {@link Outsiders} decides. The nodes tell each other their addresses in
- * that cluster through a group, so that its members can be compared with those of the ring.
+ * Removes members from the Pekko cluster as {@link Outsiders} decides. The {@link Announcer} of each node tells
+ * its member in a group, so that the members of that cluster can be compared with those of the ring.
  */
 final class DowningActor extends AbstractBehavior<DowningActor.Command> {
-
-    /** Prefix of the names of the groups in which addresses are told. */
-    private static final String GROUP_PREFIX = "totemic.pekko/";
 
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(250);
 
@@ -52,32 +46,31 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
 
     private record Ready(Duration membershipTimeout, Throwable failure) implements Command {}
 
-    private record Joined(Group<String> group) implements Command {}
-
     private record EventReceived(GroupEvent<String> event) implements Command {}
 
     private record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Command {}
-
-    private record Told(boolean isDone) implements Command {}
 
     private record Look() implements Command {}
 
     private final TotemicNode node;
     private final Cluster cluster;
     private final Duration stableAfter;
+    private final Duration joinWithin;
     private final String self;
     private final TreeMap<GroupMember, String> addresses = new TreeMap<>();
     private final TreeMap<String, NodeId> nodes = new TreeMap<>();
-    private Group<String> group;
+
     private Outsiders core;
     private boolean isQuorate;
-    private boolean isTold;
+    private int votesNeeded = Integer.MAX_VALUE;
+
     private boolean hasStarted;
     private Throwable startFailure;
 
-    static Behavior<Command> create(final TotemicNode node, final ActorSystem system, final Duration stableAfter) {
-        return Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new DowningActor(context, timers, node, system, stableAfter)));
+    static Behavior<Command> create(
+            final TotemicNode node, final ActorSystem system, final Duration stableAfter, final Duration joinWithin) {
+        return Behaviors.setup(context -> Behaviors.withTimers(
+                timers -> new DowningActor(context, timers, node, system, stableAfter, joinWithin)));
     }
 
     private DowningActor(
@@ -85,32 +78,34 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
             final TimerScheduler<Command> timers,
             final TotemicNode node,
             final ActorSystem system,
-            final Duration stableAfter) {
+            final Duration stableAfter,
+            final Duration joinWithin) {
         super(context);
+        this.joinWithin = joinWithin;
         this.node = node;
         this.stableAfter = stableAfter;
         cluster = Cluster.get(system);
-        self = nameOf(cluster.selfUniqueAddress());
+        self = Announcer.nameOf(cluster.selfUniqueAddress());
         core = coreFor(MEMBERSHIP_TIMEOUT_UNKNOWN);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
         context.pipeToSelf(PekkoNode.get(context.getSystem()).whenStarted(), Ready::new);
-        context.pipeToSelf(
-                node.join(
-                        GROUP_PREFIX + system.name(),
-                        String.class,
-                        context.messageAdapter(GroupEvent.classOf(), EventReceived::new)),
-                (joined, failure) -> new Joined(joined));
+        node.join(Announcer.groupOf(context.getSystem()), String.class, context.getSelf(), EventReceived::new);
+
         timers.startTimerWithFixedDelay(new Look(), LOOK_INTERVAL);
     }
 
     /**
-     * Without quorum, a node waits for a new ring first, which takes up to the takeover delay. The others wait for as
-     * long once more, so that it has left before they start its shards and singletons.
+     * Without quorum, a node waits for a new ring first, which takes up to the membership timeout. The others wait for
+     * as long once more, so that it has left before they start its shards and singletons.
      */
     private Outsiders coreFor(final Duration membershipTimeout) {
         final Duration leaveAfter = stableAfter.plus(membershipTimeout);
         return new Outsiders(
-                self, leaveAfter.toNanos(), leaveAfter.plus(membershipTimeout).toNanos(), System.nanoTime());
+                self,
+                leaveAfter.toNanos(),
+                leaveAfter.plus(membershipTimeout).toNanos(),
+                joinWithin.toNanos(),
+                System.nanoTime());
     }
 
     @Override
@@ -120,22 +115,15 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                     startFailure = m.failure;
                     hasStarted |= m.failure == null;
                     core = coreFor(m.failure == null ? m.membershipTimeout : MEMBERSHIP_TIMEOUT_UNKNOWN);
-                    core.onQuorum(isQuorate, System.nanoTime());
-                    return this;
-                })
-                .onMessage(Joined.class, m -> {
-                    group = m.group;
+                    core.onQuorum(isQuorate, votesNeeded, System.nanoTime());
                     return this;
                 })
                 .onMessage(EventReceived.class, m -> onEvent(m.event))
-                .onMessage(Told.class, m -> {
-                    isTold &= m.isDone;
-                    return this;
-                })
                 .onMessage(VerdictReceived.class, m -> {
                     hasStarted = true;
+                    votesNeeded = m.verdict.verdict().quorum();
                     isQuorate = NodeServices.of(node).primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
-                    core.onQuorum(isQuorate, System.nanoTime());
+                    core.onQuorum(isQuorate, votesNeeded, System.nanoTime());
                     return this;
                 })
                 .onMessage(Look.class, m -> onLook())
@@ -148,20 +136,8 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
             nodes.put(told.message(), told.sender().node());
         } else if (event instanceof GroupEvent.ConfigurationChanged<String> changed) {
             addresses.keySet().retainAll(changed.members());
-            isTold &= changed.joined().isEmpty();
         }
         return this;
-    }
-
-    /** Tells the others the address of this node, again whenever somebody has joined. */
-    private void tellAddress() {
-        if (group != null && !isTold) {
-            isTold = true;
-            getContext()
-                    .pipeToSelf(
-                            group.multicast(self),
-                            (result, failure) -> new Told(result instanceof SendResult.Accepted));
-        }
     }
 
     private Behavior<Command> onLook() {
@@ -173,17 +149,19 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                     stableAfter.plus(delay).toNanos(),
                     stableAfter.plus(delay.multipliedBy(2)).toNanos());
         }
-        tellAddress();
+
         final TreeMap<String, Outsiders.Member> members = new TreeMap<>();
         final TreeMap<String, Member> known = new TreeMap<>();
         final CurrentClusterState state = cluster.state();
         for (final Member member : state.getMembers()) {
             // Whoever is down already is removed by Pekko.
             if (!member.status().equals(MemberStatus.down())) {
-                final String name = nameOf(member.uniqueAddress());
+                final String name = Announcer.nameOf(member.uniqueAddress());
                 final boolean hasEnded = nodes.containsKey(name) && node.hasEnded(nodes.get(name));
                 known.put(name, member);
-                members.put(name, new Outsiders.Member(state.getUnreachable().contains(member), hasEnded));
+                final boolean isLeaving = member.status().equals(MemberStatus.leaving())
+                        || member.status().equals(MemberStatus.exiting());
+                members.put(name, new Outsiders.Member(state.getUnreachable().contains(member), hasEnded, isLeaving));
             }
         }
         nodes.keySet().removeIf(name -> !known.containsKey(name) && !addresses.containsValue(name));
@@ -199,16 +177,13 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         final List<String> due = core.due(members, new TreeSet<>(addresses.values()), System.nanoTime());
         for (final String name : due) {
             if (name.equals(self)) {
-                LOG.warn("Leaving the Pekko cluster: this node remains without quorum");
+                LOG.warn("Leaving the Pekko cluster: this node remains without quorum. Unless most nodes are down,"
+                        + " check that all have a node of Totemic, and that its UDP port is open");
             } else {
                 LOG.warn("Removing {} from the Pekko cluster: it is not on the ring with quorum", name);
             }
             cluster.down(known.get(name).address());
         }
         return this;
-    }
-
-    private static String nameOf(final UniqueAddress address) {
-        return address.address() + "#" + address.longUid();
     }
 }

@@ -46,9 +46,12 @@ final class PekkoNode implements Extension {
                 LOG.error("The node of Totemic cannot start: nobody is granted a lease", failure);
             }
         });
+        if (system.classicSystem().settings().HasCluster()) {
+            node.spawn(Announcer.create(node), "totemic-announcer");
+        }
     }
 
-    /** The takeover delay at the start. Fails if the node cannot start, unless the application has started it. */
+    /** The membership timeout at the start. Fails if the node cannot start, unless the application has started it. */
     CompletionStage<Duration> whenStarted() {
         return started.thenCompose(done -> node.membershipTimeout())
                 .exceptionallyCompose(failure -> NodeServices.of(node)

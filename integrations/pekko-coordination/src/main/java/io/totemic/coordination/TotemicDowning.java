@@ -24,7 +24,8 @@ import scala.concurrent.duration.FiniteDuration;
  * nobody.
  *
  * <p>Quorum means a majority of the nodelist's votes here, whatever the quorum options are, unless {@code totemic {
- * fencing: external }} is set. A member whose node cannot start leaves the cluster.
+ * fencing: external }} is set. A member whose node cannot start leaves the cluster, and one whose node does not
+ * reach the ring within {@code totemic.pekko.downing.join-within} is removed.
  *
  * <p>If no part has quorum, because half of the nodes fail at once or Totemic's network fails as a whole, each node
  * leaves the cluster, {@code totemic.pekko.downing.stable-after} after the time that a new ring may take: it cannot
@@ -34,6 +35,7 @@ public final class TotemicDowning extends DowningProvider {
 
     private final ActorSystem system;
     private final Duration stableAfter;
+    private final Duration joinWithin;
     private final Duration removalMargin;
 
     /** Called by Pekko. */
@@ -41,6 +43,7 @@ public final class TotemicDowning extends DowningProvider {
         this.system = system;
         final Config config = system.settings().config().getConfig("totemic.pekko.downing");
         stableAfter = config.getDuration("stable-after");
+        joinWithin = config.getDuration("join-within");
         removalMargin = config.getDuration("removal-margin");
     }
 
@@ -51,7 +54,7 @@ public final class TotemicDowning extends DowningProvider {
 
     @Override
     public Option<Props> downingActorProps() {
-        return Option.apply(Adapter.props(
-                () -> DowningActor.create(PekkoNode.get(Adapter.toTyped(system)).node(), system, stableAfter)));
+        return Option.apply(Adapter.props(() ->
+                DowningActor.create(PekkoNode.get(Adapter.toTyped(system)).node(), system, stableAfter, joinWithin)));
     }
 }

@@ -19,8 +19,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
@@ -46,6 +51,8 @@ public final class TotemicLease extends Lease {
     private static final Pattern OF_SHARD_COORDINATOR =
             Pattern.compile(".*-singleton-.*/system/[^/]+/[^/]+Coordinator");
 
+    private static final Pattern OF_CLASSIC_SINGLETON = Pattern.compile(".*-singleton-.*://[^/]+(/user/.+)");
+
     private final LeaseSettings settings;
     private final Locks locks;
     private final Executor callbacks;
@@ -67,12 +74,28 @@ public final class TotemicLease extends Lease {
                 : Optional.empty();
         SingletonFinder.singletonOf(settings.leaseName())
                 .ifPresent(name -> shared.node().spawn(SingletonFinder.create(name), "totemic-singleton-finder"));
+        stopManagerAtShutdown(system);
         timeout = settings.timeoutSettings().getOperationTimeout();
         if (OF_SHARD_COORDINATOR.matcher(settings.leaseName()).matches()) {
             LOG.warn(
                     "{}: a shard coordinator that loses its lease stops the shard region of its node for good; set"
                             + " pekko.cluster.sharding.coordinator-singleton.use-lease = \"\"",
                     settings.leaseName());
+        }
+    }
+
+    /**
+     * A singleton for which Pekko has stopped waiting must not run on while the node leaves. The node itself finds only
+     * the typed ones.
+     */
+    private void stopManagerAtShutdown(final ExtendedActorSystem system) {
+        final Matcher singleton = OF_CLASSIC_SINGLETON.matcher(settings.leaseName());
+        if (singleton.matches()) {
+            CoordinatedShutdown.get(system)
+                    .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "totemic-stop-singleton", () -> {
+                        system.actorSelection(singleton.group(1)).tell(PoisonPill.getInstance(), ActorRef.noSender());
+                        return CompletableFuture.completedFuture(Done.getInstance());
+                    });
         }
     }
 

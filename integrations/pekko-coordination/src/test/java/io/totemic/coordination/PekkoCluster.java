@@ -27,7 +27,7 @@ final class PekkoCluster implements AutoCloseable {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(20);
     private static final Duration MESSAGE_INTERVAL = Duration.ofMillis(500);
 
-    private final Config config;
+    private Config config;
     private final Path directory;
     private final int port;
     private final List<PekkoSystem> systems = new ArrayList<>();
@@ -64,7 +64,11 @@ final class PekkoCluster implements AutoCloseable {
     }
 
     private PekkoSystem create(final int number) {
-        return new PekkoSystem(ConfigFactory.parseMap(Map.of(
+        return new PekkoSystem(configOf(number));
+    }
+
+    Config configOf(final int number) {
+        return ConfigFactory.parseMap(Map.of(
                         "pekko.remote.artery.canonical.hostname",
                         "127.0.0." + number,
                         "totemic.node-id",
@@ -73,7 +77,31 @@ final class PekkoCluster implements AutoCloseable {
                         directory.resolve("node-" + number).toString(),
                         "totemic.cluster.totem.interface",
                         List.of(Map.of("linknumber", 0, "mcastport", port))))
-                .withFallback(config));
+                .withFallback(config);
+    }
+
+    /** Nodes that start from now on have this configuration. */
+    void configure(final Config next) {
+        config = next;
+    }
+
+    /** Shuts a node down in order, and waits until the others have removed it. */
+    void stop(final int number) {
+        node(number).terminate();
+        await("node " + number + " has ended", node(number)::hasEnded);
+        awaitAgreement();
+    }
+
+    /** Restarts the nodes one by one, the oldest first, with this configuration. */
+    void deploy(final Config next) {
+        configure(next);
+        for (int number = 1; number <= systems.size(); number++) {
+            stop(number);
+            restartEnded();
+            awaitAgreement();
+            awaitService(systems);
+            assertThat(running()).isEqualTo(systems);
+        }
     }
 
     /** Starts the nodes again that have ended. */

@@ -56,6 +56,9 @@ final class PekkoSystem {
         number = config.getInt("totemic.node-id");
         system = ActorSystem.create("shop", BootstrapSetup.create(config).and(starvation));
         cluster = Cluster.get(system);
+        if (!config.getBoolean("shop.has-cuttable-node")) {
+            return;
+        }
         Instrumentation.NONE
                 .aroundLinks(links -> new CuttableLinks(links, unheard, this::beforeTurn))
                 .start(totemic(), TotemicSettings.of(config))
@@ -69,6 +72,10 @@ final class PekkoSystem {
 
     Totemic totemic() {
         return Totemic.get(Adapter.toTyped(system));
+    }
+
+    ActorSystem system() {
+        return system;
     }
 
     Cluster cluster() {

@@ -16,17 +16,19 @@ final class OutsidersTest {
 
     private static final long LEAVE_AFTER = 10;
     private static final long REMOVE_AFTER = 15;
-    private static final Member REACHABLE = new Member(false, false);
-    private static final Member UNREACHABLE = new Member(true, false);
-    private static final Member ENDED = new Member(true, true);
+    private static final Member REACHABLE = new Member(false, false, false);
+    private static final Member UNREACHABLE = new Member(true, false, false);
+    private static final Member LEAVING = new Member(false, false, true);
+    private static final long JOIN_WITHIN = 2_000;
+    private static final Member ENDED = new Member(true, true, false);
 
-    private final Outsiders outsiders = new Outsiders("a", LEAVE_AFTER, REMOVE_AFTER, 0);
+    private final Outsiders outsiders = new Outsiders("a", LEAVE_AFTER, REMOVE_AFTER, JOIN_WITHIN, 0);
     private final TreeMap<String, Member> members = new TreeMap<>();
     private final TreeSet<String> onRing = new TreeSet<>(List.of("a", "b", "c"));
 
     OutsidersTest() {
         onRing.forEach(name -> members.put(name, REACHABLE));
-        outsiders.onQuorum(true, 0);
+        outsiders.onQuorum(true, 2, 0);
         assertThat(due(0)).isEmpty();
     }
 
@@ -60,6 +62,49 @@ final class OutsidersTest {
     }
 
     @Test
+    void shouldRemoveAMemberThatNeverReachesTheRing() {
+        members.put("d", REACHABLE);
+        assertThat(due(100)).isEmpty();
+        assertThat(due(99 + JOIN_WITHIN)).isEmpty();
+
+        assertThat(due(100 + JOIN_WITHIN)).containsExactly("d");
+    }
+
+    @Test
+    void shouldLeaveIfTheMembersAreEnoughForQuorumButNeverFormItsRing() {
+        final Outsiders first = new Outsiders("a", LEAVE_AFTER, REMOVE_AFTER, JOIN_WITHIN, 0);
+        final TreeSet<String> alone = new TreeSet<>(List.of("a"));
+        first.onQuorum(false, 2, 0);
+        assertThat(first.due(members.headMap("b"), alone, 0)).isEmpty();
+        assertThat(first.due(members.headMap("b"), alone, 10_000)).isEmpty();
+        assertThat(first.due(members, alone, 20_000)).isEmpty();
+
+        assertThat(first.due(members, alone, 20_000 + JOIN_WITHIN)).containsExactly("a");
+    }
+
+    @Test
+    void shouldWaitForAMemberThatLeavesInOrderAsLongAsItIsReached() {
+        onRing.remove("c");
+        members.put("c", LEAVING);
+        assertThat(due(100)).isEmpty();
+        assertThat(due(10_000)).isEmpty();
+
+        members.put("c", new Member(true, false, true));
+        assertThat(due(10_001)).isEmpty();
+        assertThat(due(10_001 + REMOVE_AFTER)).containsExactly("c");
+    }
+
+    @Test
+    void shouldFinishItsOwnHandOverWithoutQuorumUnlessItMayBeCutOff() {
+        members.put("a", LEAVING);
+        outsiders.onQuorum(false, 2, 100);
+        assertThat(due(10_000)).isEmpty();
+
+        members.put("b", UNREACHABLE);
+        assertThat(due(10_001)).containsExactly("a");
+    }
+
+    @Test
     void shouldLetANodeIntoTheRingBeforeItJudgesIt() {
         members.put("d", REACHABLE);
         assertThat(due(100)).isEmpty();
@@ -74,7 +119,7 @@ final class OutsidersTest {
     @Test
     void shouldLeaveWithoutQuorum() {
         onRing.remove("c");
-        outsiders.onQuorum(false, 100);
+        outsiders.onQuorum(false, 2, 100);
         assertThat(due(109)).isEmpty();
 
         assertThat(due(110)).containsExactly("a");
@@ -84,8 +129,8 @@ final class OutsidersTest {
     void shouldBeginToCountAgainWhenTheRingHasChanged() {
         onRing.remove("c");
         assertThat(due(100)).isEmpty();
-        outsiders.onQuorum(false, 110);
-        outsiders.onQuorum(true, 112);
+        outsiders.onQuorum(false, 2, 110);
+        outsiders.onQuorum(true, 2, 112);
 
         assertThat(due(120)).isEmpty();
         assertThat(due(135)).containsExactly("c");
@@ -93,7 +138,7 @@ final class OutsidersTest {
 
     @Test
     void shouldStayWhileTheFirstRingIsFormed() {
-        final Outsiders starting = new Outsiders("a", LEAVE_AFTER, REMOVE_AFTER, 0);
+        final Outsiders starting = new Outsiders("a", LEAVE_AFTER, REMOVE_AFTER, JOIN_WITHIN, 0);
         assertThat(starting.due(members, new TreeSet<>(), 1_000)).isEmpty();
 
         members.put("b", UNREACHABLE);
@@ -106,10 +151,10 @@ final class OutsidersTest {
 
     @Test
     void shouldWaitLongerAfterTheTimeoutsWereRaised() {
-        final Outsiders raised = new Outsiders("self", 10, 20, 0);
-        raised.onQuorum(true, 0);
+        final Outsiders raised = new Outsiders("self", 10, 20, JOIN_WITHIN, 0);
+        raised.onQuorum(true, 2, 0);
         raised.onTimes(50, 100);
-        raised.onQuorum(false, 0);
+        raised.onQuorum(false, 2, 0);
 
         assertThat(raised.due(new TreeMap<>(), new TreeSet<>(), 49)).isEmpty();
         assertThat(raised.due(new TreeMap<>(), new TreeSet<>(), 50)).containsExactly("self");
