@@ -31,18 +31,22 @@ public final class Libraries {
     static final String PEKKO = "1.7.0";
 
     private static final String OLDEST_JACKSON = "2.18.0";
+    private static final String ANNOTATIONS = "jackson-annotations";
+
+    /** Has {@code JsonSerializeAs}, without which a databind of this version or a later one cannot start. */
+    private static final String NEWER_ANNOTATIONS = "2.21";
+
     private static final Pattern NUMBERS = Pattern.compile("(\\d{1,6})\\.(\\d{1,6})");
 
     private static final String JACKSON_REMEDY =
             "import com.fasterxml.jackson:jackson-bom, version 2.18 or later, in dependencyManagement";
-    private static final String PEKKO_REMEDY =
-            "import org.apache.pekko:pekko-bom_2.13:" + PEKKO + " in dependencyManagement";
 
     /** Each artifact with a class whose package or constant has its version. */
     private static final Map<String, String> CLASSES = Map.ofEntries(
             Map.entry("agrona", "org.agrona.SystemUtil"),
             Map.entry("aeron-client", "io.aeron.AeronVersion"),
             Map.entry("aeron-driver", "io.aeron.driver.MediaDriverVersion"),
+            Map.entry(ANNOTATIONS, "com.fasterxml.jackson.annotation.JsonProperty"),
             Map.entry("jackson-core", "com.fasterxml.jackson.core.json.PackageVersion"),
             Map.entry("jackson-databind", "com.fasterxml.jackson.databind.cfg.PackageVersion"),
             Map.entry("jackson-dataformat-cbor", "com.fasterxml.jackson.dataformat.cbor.PackageVersion"),
@@ -63,6 +67,7 @@ public final class Libraries {
             new Need("io.aeron:aeron-driver", CLASSES.get("aeron-driver")),
             new Need("org.apache.pekko:pekko-stream", CLASSES.get("pekko-stream")),
             new Need("org.apache.pekko:pekko-serialization-jackson", CLASSES.get("pekko-serialization-jackson")),
+            new Need("com.fasterxml.jackson.core:jackson-annotations", CLASSES.get(ANNOTATIONS)),
             new Need("com.fasterxml.jackson.core:jackson-databind", CLASSES.get("jackson-databind")),
             new Need(
                     "com.fasterxml.jackson.dataformat:jackson-dataformat-cbor", CLASSES.get("jackson-dataformat-cbor")),
@@ -159,26 +164,40 @@ public final class Libraries {
         if (isAnyOlder("jackson", OLDEST_JACKSON)) {
             problems.add("Totemic needs Jackson 2.18 or later, but the class path has " + listOf("jackson") + ": "
                     + JACKSON_REMEDY);
+        } else if (lacksAnnotations()) {
+            problems.add("jackson-databind needs jackson-annotations " + NEWER_ANNOTATIONS
+                    + " or later, but the class path has " + listOf("jackson") + ": " + JACKSON_REMEDY);
         }
         if (of("pekko").values().stream().distinct().count() > 1) {
             problems.add("All artifacts of Pekko must have one version, but the class path has " + listOf("pekko")
-                    + ": " + PEKKO_REMEDY);
+                    + ": " + pekkoRemedy());
         }
         if (!problems.isEmpty()) {
             throw new IllegalStateException(String.join(". ", problems));
         }
     }
 
+    /** A databind that is newer than its annotations often works, but not across this version. */
+    private boolean lacksAnnotations() {
+        return isAnyOlder(ANNOTATIONS, NEWER_ANNOTATIONS) && !isAnyOlder("jackson-databind", NEWER_ANNOTATIONS);
+    }
+
+    /** The version of pekko-actor is most likely the one that the project has chosen. */
+    private String pekkoRemedy() {
+        return "import org.apache.pekko:pekko-bom_2.13:" + versions.getOrDefault("pekko-actor", PEKKO)
+                + " in dependencyManagement";
+    }
+
     /** Warns of versions that may work, but that nobody vouches for. */
     void advise() {
-        if (isAnyOlder("pekko", PEKKO)) {
-            NodeLoggers.get("totemic.MAIN")
-                    .warn(
-                            "Totemic is built for Pekko {} or later, but the class path has {}: {}",
-                            PEKKO,
-                            listOf("pekko"),
-                            PEKKO_REMEDY);
-        }
+        advice().ifPresent(NodeLoggers.get("totemic.MAIN")::warn);
+    }
+
+    /** Pekko keeps its binary interface only within a major version. */
+    Optional<String> advice() {
+        return of("pekko").values().stream().anyMatch(version -> numbersOf(version)[0] > numbersOf(PEKKO)[0])
+                ? Optional.of("Totemic is built for Pekko 1, but the class path has " + listOf("pekko"))
+                : Optional.empty();
     }
 
     /** What a start fails with if a class or method is missing although all known versions fit. */

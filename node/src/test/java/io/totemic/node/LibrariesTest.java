@@ -21,7 +21,7 @@ final class LibrariesTest {
     @Test
     void shouldKnowTheVersionsOfTheBuild() {
         assertThat(Libraries.present().versions())
-                .hasSize(11)
+                .hasSize(12)
                 .containsEntry("agrona", Libraries.AGRONA)
                 .containsEntry("aeron-driver", Libraries.AERON)
                 .containsEntry("pekko-actor", Libraries.PEKKO);
@@ -56,6 +56,14 @@ final class LibrariesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"1.0.1, false", "1.8.0, false", "2.0.0, true"})
+    void shouldWarnOnlyOfAnotherMajorVersionOfPekko(final String version, final boolean isWarned) {
+        final Libraries libraries = new Libraries(Map.of("pekko-actor", version, "pekko-stream", version), any -> true);
+        libraries.check();
+        assertThat(libraries.advice().isPresent()).isEqualTo(isWarned);
+    }
+
+    @ParameterizedTest
     @CsvSource({"org.pcollections, pcollections", "org.bouncycastle, bcprov-jdk18on"})
     void shouldNameALibraryThatIsMissing(final String group, final String artifact) {
         assertThatThrownBy(new Libraries(Map.of(), name -> !name.startsWith(group))::check)
@@ -69,6 +77,9 @@ final class LibrariesTest {
         "aeron-client, 1.45.1, io.aeron:aeron-client",
         "jackson-core, 2.17.3, jackson-bom",
         "jackson-databind, 2.9.10, jackson-bom",
+        "jackson-annotations, 2.14.3, jackson-bom",
+        "jackson-annotations, 2.20, needs jackson-annotations 2.21",
+        "pekko-actor, 1.1.5, pekko-bom_2.13:1.1.5",
         "pekko-actor-typed, 1.1.5, pekko-bom"
     })
     void shouldNameTheVersionAndTheRemedy(final String artifact, final String version, final String remedy) {
