@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
+import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
@@ -48,12 +49,16 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
     /** Derives all from the given one, which stays as it is. */
     public static Mappers of(final ObjectMapper given) {
         final ObjectMapper plain = withoutActorRefs(given);
+        final SealedTypes sealed = SealedTypes.beside(plain);
         final ObjectMapper values = plain.copy()
                 .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
-                .setDefaultTyping(SealedTypes.beside(plain))
+                .setDefaultTyping(sealed)
                 .registerModule(new Faithful()
                         .addSerializer(ZonedDateTime.class, new WithZone())
                         .addKeySerializer(ZonedDateTime.class, new ZonedKey()));
+        if (Libraries.HAS_SCALA) {
+            ScalaCases.addTo(values, sealed);
+        }
         return new Mappers(plain, values, NormalForms.addedTo(values));
     }
 
@@ -79,6 +84,16 @@ public record Mappers(ObjectMapper plain, ObjectMapper values, ObjectMapper keys
                 throws IOException {
             throw InvalidDefinitionException.from(
                     generator, "it contains an ActorRef, which is meaningless on another node", (JavaType) null);
+        }
+
+        @Override
+        public void serializeWithType(
+                final A value,
+                final JsonGenerator generator,
+                final SerializerProvider provider,
+                final TypeSerializer types)
+                throws IOException {
+            serialize(value, generator, provider);
         }
     }
 

@@ -4,15 +4,20 @@
  */
 package io.totemic.payload;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DatabindContext;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.deser.AbstractDeserializer;
+import com.fasterxml.jackson.databind.deser.BeanDeserializer;
 import com.fasterxml.jackson.databind.deser.DefaultDeserializationContext;
+import com.fasterxml.jackson.databind.introspect.AnnotatedConstructor;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.PolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.jsontype.TypeIdResolver;
@@ -26,7 +31,8 @@ import java.util.Map;
 
 /**
  * Writes a value whose declared type is sealed as a pair: the simple name of its class, and its content. A name is only
- * looked up among the permitted classes, so no message can have another class loaded.
+ * looked up among the permitted classes, so no message can have another class loaded. Scala does not list
+ * the permitted classes, so {@link ScalaNames} finds those.
  */
 final class SealedTypes extends ObjectMapper.DefaultTypeResolverBuilder {
     private static final long serialVersionUID = 1L;
@@ -47,15 +53,34 @@ final class SealedTypes extends ObjectMapper.DefaultTypeResolverBuilder {
 
     @Override
     public boolean useForType(final JavaType type) {
+        final boolean isScala = ScalaClasses.isAbstract(type.getRawClass());
+        if (!isScala && !type.getRawClass().isSealed()) {
+            return false;
+        }
         try {
-            return type.getRawClass().isSealed()
-                    && ((DefaultDeserializationContext) plain.getDeserializationContext())
-                                    .createDummyInstance(plain.getDeserializationConfig())
-                                    .findNonContextualValueDeserializer(type)
-                            instanceof AbstractDeserializer;
+            final JsonDeserializer<?> usual = ((DefaultDeserializationContext) plain.getDeserializationContext())
+                    .createDummyInstance(plain.getDeserializationConfig())
+                    .findNonContextualValueDeserializer(type);
+            return usual instanceof AbstractDeserializer
+                    || (isScala && (ScalaCases.isForEnums(usual) || hasOnlyFalseCreators(type, usual)));
         } catch (final JsonMappingException unreadable) {
             return true;
         }
+    }
+
+    /**
+     * Jackson takes the constructor of an abstract class of Scala for a creator, and also the {@code valueOf} of an
+     * enum. Neither reads what it writes, unless the application has annotated the type.
+     */
+    private boolean hasOnlyFalseCreators(final JavaType type, final JsonDeserializer<?> usual) {
+        if (!(usual instanceof BeanDeserializer bean) || !bean.getValueType().isAbstract()) {
+            return false;
+        }
+        final BeanDescription described = plain.getSerializationConfig().introspect(type);
+        return (ScalaClasses.isEnum(type.getRawClass())
+                        || bean.getValueInstantiator().getWithArgsCreator() instanceof AnnotatedConstructor)
+                && described.findJsonValueAccessor() == null
+                && described.getFactoryMethods().stream().noneMatch(each -> each.hasAnnotation(JsonCreator.class));
     }
 
     @Override
@@ -66,7 +91,7 @@ final class SealedTypes extends ObjectMapper.DefaultTypeResolverBuilder {
             final Collection<NamedType> subtypes,
             final boolean forWriting,
             final boolean forReading) {
-        return new Names(base);
+        return base.getRawClass().isSealed() ? new Names(base) : new ScalaNames(base);
     }
 
     @SuppressWarnings("serial") // mappers are not serialized
