@@ -74,7 +74,7 @@ final class PagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"java", "spring-boot", "pekko"})
+    @ValueSource(strings = {"java", "spring-boot", "pekko", "pekko-scala"})
     void shouldShowEachFileOfATutorialAsItIsBuilt(final String name) throws IOException {
         final String page = Files.readString(HOME.resolve("docs/start/" + name + ".md"));
         final Path project = HOME.resolve("examples/tutorials/" + name);
