@@ -313,7 +313,7 @@ final class ScalaCases {
         }
     }
 
-    /** The module's own reader waits for the next end of an object: forever if none comes, and not for the right one. */
+    /** The module's own reader skips to the next end of any object, and never returns if there is none. */
     private static final class OfObject extends JsonDeserializer<Object> {
         private final Class<?> type;
         private final JsonDeserializer<?> usual;

@@ -9,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory
 import io.totemic.{PayloadType, UnreadableMessageException, UnsendableMessageException}
 import io.totemic.payload.{PlainPayloads, SerializedPayloads}
+import org.apache.pekko.actor.typed.{ActorRef, ActorSystem}
+import org.apache.pekko.actor.typed.scaladsl.Behaviors
 import org.scalatest.matchers.should.Matchers
 import org.scalatest.wordspec.AnyWordSpec
 
@@ -35,6 +37,13 @@ object Shop {
   case object Small extends Size(Box(1))
   final case class Custom(width: Int) extends Size(Box(width))
   final case class Box(width: Int)
+
+  object Till {
+    sealed trait State
+    case object Open extends State
+  }
+  case object Closed extends Till.State
+  final case class Ask(replyTo: ActorRef[String]) extends Till.State
 }
 
 sealed trait Result[+A]
@@ -81,6 +90,8 @@ final class SealedTypesSpec extends AnyWordSpec with Matchers {
       travels[Payment.Deferred](Payment.Invoice(30), """["Invoice",{"days":30}]""")
       travels[Payment](Split(List(Payment.Cash)), """["Split",{"parts":[["Cash",{}]]}]""")
       travels[Payment](Vouchers.Gift, """["Vouchers$Gift",{}]""")
+      travels[Shop.Till.State](Shop.Till.Open, """["Open",{}]""")
+      travels[Shop.Till.State](Shop.Closed, """["Closed",{}]""")
     }
 
     "be an abstract class with parameters" in {
@@ -111,6 +122,14 @@ final class SealedTypesSpec extends AnyWordSpec with Matchers {
       the[UnsendableMessageException].thrownBy(codec[Clash].encode(Twin(1))).getMessage should include("one name")
       the[UnsendableMessageException].thrownBy(codec[Clash].encode(new Ordinary)).getMessage should
         include("must be a case class or an object")
+    }
+
+    "refuse a case with an actor reference, which is a trait too" in {
+      val system = ActorSystem(Behaviors.empty[String], "references")
+      try {
+        val refusal = the[UnsendableMessageException].thrownBy(codec[Shop.Till.State].encode(Shop.Ask(system)))
+        refusal.getMessage should include("meaningless on another node")
+      } finally system.terminate()
     }
 
     "read nothing but its cases" in {
