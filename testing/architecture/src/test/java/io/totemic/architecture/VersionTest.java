@@ -30,6 +30,7 @@ final class VersionTest {
             docs/operate/kubernetes.md -t.totemic:(\\S+)
             examples/tutorials/java/pom.xml totemic-[a-z-]+</artifactId>\\s*<version>([^<]+)
             examples/tutorials/pekko/pom.xml totemic-[a-z-]+</artifactId>\\s*<version>([^<]+)
+            examples/tutorials/pekko-scala/pom.xml totemic-[a-z-]+</artifactId>\\s*<version>([^<]+)
             examples/tutorials/spring-boot/pom.xml totemic-[a-z-]+</artifactId>\\s*<version>([^<]+)
             http-management/src/main/resources/io/totemic/management/openapi.json (?m)^\\s{4}"version":."([^"]+)
             packaging/kubernetes/totemic.yaml image:.totemic:(\\S+)
