@@ -4,7 +4,6 @@
  */
 package io.totemic.discovery;
 
-import io.totemic.calls.OwnProps;
 import io.totemic.discovery.core.ClusterState;
 import io.totemic.discovery.core.NodeDiscovery;
 import io.totemic.discovery.core.NodelistChange;
@@ -19,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -82,7 +82,8 @@ public final class DiscoveryActor extends AbstractBehavior<DiscoveryActor.Comman
         this.settings = settings;
         this.lookup = lookup;
         this.node = node;
-        blocking = context.getSystem().dispatchers().lookup(OwnProps.BLOCKING);
+        blocking =
+                context.getSystem().dispatchers().lookup(DispatcherSelector.fromConfig("totemic.blocking-dispatcher"));
         context.getSelf().tell(new Ask());
     }
 

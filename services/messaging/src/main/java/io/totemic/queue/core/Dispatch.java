@@ -57,7 +57,7 @@ final class Dispatch {
         }
     }
 
-    /** A run of bad jobs may be to blame for the rests. The newest job that is untried is the least likely to be one. */
+    /** A run of bad jobs may be to blame for the rests. The newest untried job is the least likely to be one. */
     private static StoredJob trialJob(final Step step) {
         return step.jobs.in(Phase.READY).descendingSet().stream()
                 .limit(Step.MOVES_MAX)
