@@ -74,7 +74,8 @@ public final class LockTable {
      * Requests a lock. The owner is notified of everything that happens to its request, until it receives
      * {@link NotGranted}, {@link Lost} or {@link Released}, or stops. Until then, further requests of this owner for
      * the same lock are ignored, except that a holder is told its last {@link Granted} or {@link Suspended} again. So
-     * an actor that is restarted learns that it still has its lock.
+     * an actor that is restarted learns that it still has its lock. A request that follows the owner's {@link Release}
+     * is made once that release is over.
      *
      * @param key names the lock; 1 to 1024 characters
      * @param patience how long the owner waits for others, by the clock of its node; {@link Duration#ZERO} if it wants

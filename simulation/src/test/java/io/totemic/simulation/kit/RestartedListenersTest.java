@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
+import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockTable;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -254,6 +255,32 @@ final class RestartedListenersTest {
                     .filteredOn(changed ->
                             changed.verdict().isQuorate() && changed.members().size() == 2)
                     .hasSize(1);
+        });
+    }
+
+    @Test
+    @SuppressWarnings("deprecation") // released programs use the single lock
+    void shouldGrantALockAgainThatIsRequestedRightAfterItsRelease() {
+        THREE.check(cluster -> {
+            cluster.start().awaitOneRing();
+            final ActorRef<LockTable.Command> table =
+                    cluster.spawn(1, "table", node -> LockTable.create(node, "tools"));
+            final ActorRef<DistributedLock.Command> lock =
+                    cluster.spawn(1, "lock", node -> DistributedLock.create(node, "saw"));
+            final Probe<LockTable.Event> ofTable = cluster.probe(LockTable.Event.class);
+            final Probe<DistributedLock.Event> ofLock = cluster.probe(DistributedLock.Event.class);
+
+            for (int round = 0; round < 2; round++) {
+                table.tell(new LockTable.Release("saw", ofTable.ref()));
+                table.tell(new LockTable.Acquire("saw", LockTable.Mode.EXCLUSIVE, ofTable.ref()));
+                lock.tell(new DistributedLock.Release(ofLock.ref()));
+                lock.tell(new DistributedLock.Acquire(ofLock.ref()));
+                cluster.runFor(Duration.ofSeconds(15));
+            }
+
+            List.of(ofTable, ofLock).forEach(owner -> assertThat(owner.received())
+                    .extracting(event -> event.getClass().getSimpleName())
+                    .containsExactly("Granted", "Released", "Granted"));
         });
     }
 

@@ -66,8 +66,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final Map<ActorRef<?>, Long> numbers = new HashMap<>();
     private final Set<ActorRef<State>> subscribers = new LinkedHashSet<>();
 
-    /** What each holder was told last. It is told again if its restart makes it repeat its request. */
-    private final Map<Long, Event> standings = new HashMap<>();
+    private final RepeatedRequests<Acquire, Event> repeated = new RepeatedRequests<>();
 
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<?> watch;
@@ -158,7 +157,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 effect.applyTo(this);
             }
         });
-        return this;
+        return repeated.takeDue().map(this::onAcquire).orElse(this);
     }
 
     private Behavior<Command> onAcquire(final Acquire acquire) {
@@ -171,7 +170,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             owners.put(requestNumber, acquire.owner());
             numbers.put(acquire.owner(), requestNumber);
         } else {
-            Optional.ofNullable(standings.get(numbers.get(acquire.owner()))).ifPresent(acquire.owner()::tell);
+            repeated.onRepeated(numbers.get(acquire.owner()), acquire).ifPresent(acquire.owner()::tell);
         }
         return applied();
     }
@@ -179,7 +178,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private Behavior<Command> release(final ActorRef<?> owner) {
         final Long number = numbers.get(owner);
         if (number != null) {
-            standings.remove(number);
+            repeated.onRelease(number);
             replica.afterWrites(number, () -> {
                 replica.writes.onOver(number, false);
                 requests.onRelease(number, effects);
@@ -260,7 +259,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     }
 
     private void tellHolder(final long number, final Event standing) {
-        standings.put(number, standing);
+        repeated.onTold(number, standing);
         owners.get(number).tell(standing);
     }
 
@@ -280,7 +279,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     }
 
     private ActorRef<Event> forget(final long number) {
-        standings.remove(number);
+        repeated.onOver(number);
         final ActorRef<Event> owner = owners.remove(number);
         numbers.remove(owner);
         return owner;

@@ -148,8 +148,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Effects<TableEffect> effects = new Effects<>();
     private final TreeMap<Long, Claim> claims = new TreeMap<>();
     private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
-    /** What each actor that holds a lock was told last. It is told again if its restart makes it repeat its request. */
-    private final Map<Long, Event> standings = new HashMap<>();
+    private final RepeatedRequests<Acquire, Event> repeated = new RepeatedRequests<>();
 
     private final HostedGuests guests = new HostedGuests(new ForGuests());
     private final RingWatch<?> watch;
@@ -307,6 +306,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             guests.admit(() -> tenure.isInForce());
         }
         applyEffects();
+        for (Optional<Acquire> next = repeated.takeDue(); next.isPresent(); next = repeated.takeDue()) {
+            onAcquire(next.get());
+            applyEffects();
+        }
         replica.updateWrites();
         if (ended.isPresent()) {
             // The last releases go before the departure of the replica.
@@ -406,7 +409,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void releaseAfterWrites(final long number) {
-        standings.remove(number);
+        repeated.onRelease(number);
         replica.afterWrites(number, () -> release(number));
     }
 
@@ -429,9 +432,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         });
         final Long earlier = numbers.get(acquire.key());
         if (earlier != null) {
-            if (standings.containsKey(earlier) && requests.isShared(earlier) == (acquire.mode() == Mode.SHARED)) {
-                acquire.owner().tell(standings.get(earlier));
-            }
+            repeated.onRepeated(earlier, acquire)
+                    .filter(standing -> requests.isShared(earlier) == (acquire.mode() == Mode.SHARED))
+                    .ifPresent(acquire.owner()::tell);
             return;
         }
         numbers.put(
@@ -679,7 +682,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
         if (claim.caller == null) {
             if (effect.notice() == Notice.GRANTED || effect.notice() == Notice.SUSPENDED) {
-                standings.put(effect.requestNumber(), event);
+                repeated.onTold(effect.requestNumber(), event);
             }
             claim.owner.tell(event);
         } else {
@@ -727,7 +730,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void forget(final long number, final Claim claim) {
         timers.cancel(number);
         claims.remove(number);
-        standings.remove(number);
+        repeated.onOver(number);
         holders.onOver(number);
         shownTokens.hide(number);
         if (claim.owner == null) {
