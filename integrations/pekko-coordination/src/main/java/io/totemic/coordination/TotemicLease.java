@@ -19,13 +19,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
@@ -40,6 +36,8 @@ import org.slf4j.Logger;
  * its node ends, without a time to live. While there is no quorum, nobody is granted a lease, and attempts fail with
  * {@link LeaseTimeoutException}.
  *
+ * <p>The lease of a singleton passes on only when its instance has ended, even if Pekko releases it earlier.
+ *
  * <p>If the Split Brain Resolver asks on a node that was outside the ring with quorum, and would remove nodes of that
  * ring, the node leaves the Pekko cluster instead.
  *
@@ -51,13 +49,12 @@ public final class TotemicLease extends Lease {
     private static final Pattern OF_SHARD_COORDINATOR =
             Pattern.compile(".*-singleton-.*/system/[^/]+/[^/]+Coordinator");
 
-    private static final Pattern OF_CLASSIC_SINGLETON = Pattern.compile(".*-singleton-.*://[^/]+(/user/.+)");
-
     private final LeaseSettings settings;
     private final Locks locks;
     private final Executor callbacks;
     private final Duration timeout;
     private final Optional<ResolverGuard> guard;
+    private final Optional<LeasedSingleton> singleton;
     private CompletableFuture<Boolean> acquiring;
 
     private Held held;
@@ -74,28 +71,14 @@ public final class TotemicLease extends Lease {
                 : Optional.empty();
         SingletonFinder.singletonOf(settings.leaseName())
                 .ifPresent(name -> shared.node().spawn(SingletonFinder.create(name), "totemic-singleton-finder"));
-        stopManagerAtShutdown(system);
+        singleton = LeasedSingleton.of(system, settings.leaseName());
+        singleton.ifPresent(LeasedSingleton::stopWhenTheNodeLeaves);
         timeout = settings.timeoutSettings().getOperationTimeout();
         if (OF_SHARD_COORDINATOR.matcher(settings.leaseName()).matches()) {
             LOG.warn(
                     "{}: a shard coordinator that loses its lease stops the shard region of its node for good; set"
                             + " pekko.cluster.sharding.coordinator-singleton.use-lease = \"\"",
                     settings.leaseName());
-        }
-    }
-
-    /**
-     * A singleton for which Pekko has stopped waiting must not run on while the node leaves. The node itself finds only
-     * the typed ones.
-     */
-    private void stopManagerAtShutdown(final ExtendedActorSystem system) {
-        final Matcher singleton = OF_CLASSIC_SINGLETON.matcher(settings.leaseName());
-        if (singleton.matches()) {
-            CoordinatedShutdown.get(system)
-                    .addTask(CoordinatedShutdown.PhaseClusterShutdown(), "totemic-stop-singleton", () -> {
-                        system.actorSelection(singleton.group(1)).tell(PoisonPill.getInstance(), ActorRef.noSender());
-                        return CompletableFuture.completedFuture(Done.getInstance());
-                    });
         }
     }
 
@@ -189,9 +172,20 @@ public final class TotemicLease extends Lease {
             held = null;
             callback = onLost;
         }
-        try (lost) {
+        try {
             callback.accept(Optional.empty());
+        } finally {
+            if (!closeAfterInstance(lost)) {
+                lost.close();
+            }
         }
+    }
+
+    /** Returns false if no instance of a singleton runs under this lease. */
+    private boolean closeAfterInstance(final Held lock) {
+        final Optional<CompletionStage<Done>> end = singleton.flatMap(LeasedSingleton::endOfInstance);
+        end.ifPresent(ended -> ended.thenRun(lock::close));
+        return end.isPresent();
     }
 
     @Override
@@ -208,7 +202,7 @@ public final class TotemicLease extends Lease {
         if (withdrawn != null) {
             withdrawn.complete(false);
         }
-        if (released == null) {
+        if (released == null || closeAfterInstance(released)) {
             return CompletableFuture.completedFuture(true);
         }
         return released.release()

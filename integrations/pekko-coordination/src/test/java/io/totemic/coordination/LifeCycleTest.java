@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -137,6 +138,35 @@ final class LifeCycleTest {
 
             assertThat(most).hasValue(1);
             assertThat(stopMessages).hasValue(1);
+        }
+    }
+
+    @Test
+    void shouldKeepTheLeaseOfASingletonThatIsBusyBeyondThePatienceOfPekko() throws SocketException {
+        final Config config = ConfigFactory.parseString(
+                        "pekko.coordinated-shutdown.phases.cluster-exiting.timeout = 2 s")
+                .withFallback(with(""));
+        final Behavior<String> busy = Behaviors.setup(context -> {
+            starts.incrementAndGet();
+            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            return Behaviors.receive(String.class)
+                    .onSignal(PostStop.class, signal -> {
+                        Thread.sleep(starts.get() == 1 ? 8_000 : 0);
+                        running.decrementAndGet();
+                        return Behaviors.same();
+                    })
+                    .build();
+        });
+        try (PekkoCluster cluster = new PekkoCluster(config, directory)) {
+            cluster.start();
+            cluster.running().forEach(each -> ClusterSingleton.get(Adapter.toTyped(each.system()))
+                    .init(SingletonActor.of(busy, "exporter").withProps(DispatcherSelector.blocking())));
+            cluster.await("the singleton starts", () -> starts.get() == 1);
+
+            cluster.stop(1);
+            cluster.await("the singleton has moved", () -> starts.get() == 2);
+
+            assertThat(most).hasValue(1);
         }
     }
 
