@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -84,6 +85,7 @@ final class HostSystemTest {
     @Test
     void shouldServeWhateverTheDefaultsOfTheApplicationAre() throws IOException {
         final Totemic node = nodeWith("""
+                pekko.scheduler.tick-duration = 1 ms
                 pekko.actor {
                   serialize-messages = on
                   typed.default-mailbox {
@@ -120,7 +122,7 @@ final class HostSystemTest {
                     .toList()
                     .forEach(HostSystemTest::await);
             assertThat(await(map.read()).toMap()).hasSize(100);
-            assertThat(await(Locks.open(node, "tools").acquire("saw", LockTable.Mode.EXCLUSIVE, null)))
+            assertThat(await(Locks.open(node, "tools").acquire("saw", LockTable.Mode.EXCLUSIVE, Duration.ofDays(30))))
                     .isInstanceOfSatisfying(Locks.Held.class, Locks.Held::close);
         } finally {
             slowFile.release();

@@ -56,6 +56,7 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -126,6 +127,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
+    /** A longer patience counts as endless. Pekko refuses a delay of more than 2^31 ticks, however short those are. */
+    private final Duration patienceMax;
+
     private final String name;
     private final TimerScheduler<Command> timers;
     private final LockReplica<TableState, Change, Outcome> replica;
@@ -181,6 +185,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Duration delay) {
         super(context);
         this.name = name;
+        final Duration tick = context.getSystem().settings().config().getDuration("pekko.scheduler.tick-duration");
+        patienceMax = Collections.min(List.of(PATIENCE_MAX, tick.multipliedBy(2_000_000_000)));
         this.timers = timers;
 
         this.node = node;
@@ -466,8 +472,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         return number;
     }
 
-    private static boolean isTimed(final Duration patience) {
-        return patience != null && patience.compareTo(PATIENCE_MAX) < 0;
+    private boolean isTimed(final Duration patience) {
+        return patience != null && patience.compareTo(patienceMax) < 0;
     }
 
     private void onTimeout(final TableSignal.Timeout timeout) {
@@ -479,7 +485,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void onAnswerDue(final long number) {
         if (requests.onAnswerDue(number, effects)) {
             final Duration rest = watch.longestStart().plus(ANSWERED_WITHIN);
-            timers.startSingleTimer(number, new PatienceOver(number), isTimed(rest) ? rest : PATIENCE_MAX);
+            timers.startSingleTimer(number, new PatienceOver(number), isTimed(rest) ? rest : patienceMax);
         }
     }
 
