@@ -122,13 +122,15 @@ final class JobRunner<T> {
                         job.attempt(),
                         delivery.context(),
                         () -> stageOf(() -> work.start(job))))
-                .whenComplete((result, failure) -> {
+                // Not whenComplete, which would wrap the failure and ask it for its message.
+                .handle((result, failure) -> {
                     if (failure == null) {
                         failuresInRow.set(0);
                         end.accept(job.endOfReturn());
                     } else {
                         onFailure(delivery, failure, end);
                     }
+                    return null;
                 });
     }
 
