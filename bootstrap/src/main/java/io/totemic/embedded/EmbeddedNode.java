@@ -9,30 +9,17 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
 import io.totemic.client.Coordinator;
-import io.totemic.client.Handles;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
-import io.totemic.lock.engine.ProxyLock;
-import io.totemic.map.MapSettings;
-import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.queue.QueueSettings;
-import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
-import io.totemic.spi.NodeServices;
 import io.totemic.topic.ReplicatedTopic;
-import io.totemic.topic.TopicSettings;
-import io.totemic.topic.TopicStore;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * A running node with an actor system of its own.
@@ -51,15 +38,13 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     private final Totemic totemic;
 
     private final ExitHook exitHook;
-    private final Locks locks;
-    private final Handles handles = new Handles();
-    private final Map<String, LeaderElection> elections = new HashMap<>();
+    private final NodeCoordinator coordinator;
 
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
         this.exitHook = exitHook;
 
-        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
+        coordinator = new NodeCoordinator(totemic);
     }
 
     /**
@@ -85,17 +70,17 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     /** The lock of this key; the short form of {@code locks().reentrantLock(key)}. */
     @Override
     public FencedLock lock(final String key) {
-        return locks.reentrantLock(key);
+        return coordinator.lock(key);
     }
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
-        return locks.readWriteLock(key);
+        return coordinator.readWriteLock(key);
     }
 
     /** The lock table that all such nodes have. */
     public Locks locks() {
-        return locks;
+        return coordinator.locks();
     }
 
     /**
@@ -106,9 +91,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      */
     @Override
     public <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
-        final Supplier<ReplicatedMap<K, V>> opener = () ->
-                ReplicatedMap.open(totemic, name, MapSettings.of(keys, values).durable());
-        return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
+        return coordinator.map(name, keys, values);
     }
 
     /**
@@ -119,8 +102,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      */
     @Override
     public <T> WorkQueue<T> queue(final String name, final Class<T> type) {
-        final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, name, QueueSettings.of(type));
-        return handles.open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, opener);
+        return coordinator.queue(name, type);
     }
 
     /**
@@ -131,26 +113,18 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
      */
     @Override
     public <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
-        final Supplier<ReplicatedTopic<T>> opener = () ->
-                ReplicatedTopic.open(totemic, name, TopicSettings.of(values).durable());
-        return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
+        return coordinator.topic(name, values);
     }
 
     /** The election of this name, in which this node is a candidate from the first call on. */
     @Override
-    public synchronized LeaderElection election(final String name) {
-        elections.values().removeIf(LeaderElection::isClosed);
-        return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
+    public LeaderElection election(final String name) {
+        return coordinator.election(name);
     }
 
     @Override
-    public synchronized LeaderElection election(final String name, final LeaderElection.Listener listener) {
-        elections.values().removeIf(LeaderElection::isClosed);
-        if (elections.containsKey(name)) {
-            throw new IllegalStateException("this node stands in the election " + name + " already: close that first");
-        }
-        elections.put(name, LeaderElection.open(totemic, name, listener));
-        return elections.get(name);
+    public LeaderElection election(final String name, final LeaderElection.Listener listener) {
+        return coordinator.election(name, listener);
     }
 
     /**
@@ -169,8 +143,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
     @Override
     public boolean isReady() {
-        return !NodeServices.of(totemic).users().isLeaving()
-                && totemic.replicas().areServing();
+        return coordinator.isReady();
     }
 
     /** The whole API. */

@@ -1,0 +1,107 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.embedded;
+
+import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.client.Coordinator;
+import io.totemic.client.Handles;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.lock.Locks;
+import io.totemic.lock.engine.ProxyLock;
+import io.totemic.map.MapSettings;
+import io.totemic.map.MapStore;
+import io.totemic.map.ReplicatedMap;
+import io.totemic.queue.QueueSettings;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.ReplicatedQueue;
+import io.totemic.queue.WorkQueue;
+import io.totemic.spi.NodeServices;
+import io.totemic.topic.ReplicatedTopic;
+import io.totemic.topic.TopicSettings;
+import io.totemic.topic.TopicStore;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The {@link Coordinator} of a node that runs in an {@link EmbeddedNode} or in a simulation. */
+@InternalApi
+public final class NodeCoordinator implements Coordinator {
+
+    private final TotemicNode totemic;
+    private final Locks locks;
+    private final Handles handles = new Handles();
+    private final Map<String, LeaderElection> elections = new HashMap<>();
+
+    /** Opens the lock table that all such nodes have. */
+    public NodeCoordinator(final TotemicNode totemic) {
+        this.totemic = totemic;
+        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
+    }
+
+    @Override
+    public FencedLock lock(final String key) {
+        return locks.reentrantLock(key);
+    }
+
+    @Override
+    public FencedReadWriteLock readWriteLock(final String key) {
+        return locks.readWriteLock(key);
+    }
+
+    Locks locks() {
+        return locks;
+    }
+
+    @Override
+    public <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
+        final Supplier<ReplicatedMap<K, V>> opener = () ->
+                ReplicatedMap.open(totemic, name, MapSettings.of(keys, values).durable());
+        return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
+    }
+
+    @Override
+    public <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+        final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, name, QueueSettings.of(type));
+        return handles.open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, opener);
+    }
+
+    @Override
+    public <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
+        final Supplier<ReplicatedTopic<T>> opener = () ->
+                ReplicatedTopic.open(totemic, name, TopicSettings.of(values).durable());
+        return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
+    }
+
+    @Override
+    public synchronized LeaderElection election(final String name) {
+        elections.values().removeIf(LeaderElection::isClosed);
+        return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
+    }
+
+    @Override
+    public synchronized LeaderElection election(final String name, final LeaderElection.Listener listener) {
+        elections.values().removeIf(LeaderElection::isClosed);
+        if (elections.containsKey(name)) {
+            throw new IllegalStateException("this node stands in the election " + name + " already: close that first");
+        }
+        elections.put(name, LeaderElection.open(totemic, name, listener));
+        return elections.get(name);
+    }
+
+    @Override
+    public boolean isReady() {
+        return !NodeServices.of(totemic).users().isLeaving()
+                && totemic.replicas().areServing();
+    }
+
+    @Override
+    public void close() {
+        totemic.leave().toCompletableFuture().join();
+    }
+}
