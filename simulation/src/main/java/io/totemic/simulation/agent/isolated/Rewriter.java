@@ -1,0 +1,149 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.agent.isolated;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Chooses the classes and methods that are rewritten. */
+final class Rewriter extends ClassVisitor {
+
+    /** The parts of the JDK that are in virtual time. Files, sockets and the JVM's own threads are not. */
+    private static final List<String> OF_JDK = List.of(
+            "java/util/concurrent/",
+            "java/time/Clock",
+            "java/util/Date",
+            "java/util/Calendar",
+            "java/util/GregorianCalendar",
+            "java/util/ImmutableCollections");
+
+    /** Test runners measure real time, and log files are rolled by it. */
+    private static final List<String> IN_REAL_TIME = List.of(
+            "io/totemic/simulation/seams/",
+            "org/junit/",
+            "org/apache/maven/",
+            "org/gradle/",
+            "org/jacoco/",
+            "com/intellij/",
+            "ch/qos/logback/",
+            "org/apache/logging/");
+
+    /** A class without any of these words has nothing to be rewritten. */
+    private static final List<String> WORDS =
+            List.of("nanoTime", "currentTimeMillis", "SALT32L", "REVERSE", "java/util/SplittableRandom", "sleep");
+
+    /** The packages with the calls between which a fault can fall. */
+    private static final Set<String> API = Set.of(
+            "io/totemic/lock",
+            "io/totemic/map",
+            "io/totemic/queue",
+            "io/totemic/topic",
+            "io/totemic/replicated",
+            "io/totemic/roles",
+            "io/totemic/client");
+
+    private String owner;
+    private boolean isThread;
+    private boolean isService;
+
+    private Rewriter(final ClassVisitor writer) {
+        super(Opcodes.ASM9, writer);
+    }
+
+    /** Decides by the name alone. */
+    static boolean mayConcern(final ClassLoader loader, final String name) {
+        if (loader == null || loader == ClassLoader.getPlatformClassLoader()) {
+            return beginsWithOneOf(OF_JDK, name) || !Hooks.of(name).isEmpty();
+        }
+        return loader != Rewriter.class.getClassLoader()
+                && !name.startsWith("jdk/")
+                && !beginsWithOneOf(IN_REAL_TIME, name);
+    }
+
+    private static boolean beginsWithOneOf(final List<String> prefixes, final String name) {
+        for (final String prefix : prefixes) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a class that {@link #mayConcern} the kit has anything to be rewritten. */
+    static boolean concerns(final String name, final byte[] code) {
+        if (!Hooks.of(name).isEmpty() || isInApi(name)) {
+            return true;
+        }
+        final String text = new String(code, StandardCharsets.ISO_8859_1);
+        for (final String word : WORDS) {
+            if (text.contains(word)) {
+                return true;
+            }
+        }
+        return text.contains(Hooks.THREAD) && Hooks.THREAD.equals(new ClassReader(code).getSuperName());
+    }
+
+    private static boolean isInApi(final String name) {
+        return name.startsWith("io/totemic/") && API.contains(name.substring(0, name.lastIndexOf('/')));
+    }
+
+    static byte[] rewrite(final byte[] code) {
+        final ClassReader reader = new ClassReader(code);
+        final ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        reader.accept(new Rewriter(writer), 0);
+        return writer.toByteArray();
+    }
+
+    @Override
+    public void visit(
+            final int version,
+            final int access,
+            final String name,
+            final String signature,
+            final String superName,
+            final String[] interfaces) {
+        owner = name;
+        isThread = Hooks.THREAD.equals(superName) && !name.startsWith("java/");
+        isService = isInApi(name)
+                && !"java/lang/Record".equals(superName)
+                && (access & Opcodes.ACC_ENUM) == 0
+                && !name.endsWith("Exception");
+        super.visit(version, access, name, signature, superName, interfaces);
+    }
+
+    @Override
+    public MethodVisitor visitMethod(
+            final int access,
+            final String name,
+            final String descriptor,
+            final String signature,
+            final String[] exceptions) {
+        final String method = name + descriptor;
+        final List<Hook> hooks = new ArrayList<>();
+        for (final Hook hook : Hooks.of(owner)) {
+            if (method.startsWith(hook.signature())) {
+                hooks.add(hook);
+            }
+        }
+        if (isThread && method.equals("run()V")) {
+            hooks.add(Hook.entry(owner, method, "runs"));
+        }
+        if (isService
+                && (access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC)) == Opcodes.ACC_PUBLIC
+                && !name.equals("<init>")) {
+            hooks.add(Hook.exit(owner, method, "returns"));
+        }
+        final MethodVisitor writer = super.visitMethod(access, name, descriptor, signature, exceptions);
+        final MethodVisitor hooked = hooks.isEmpty() ? writer : new HookedMethod(writer, descriptor, hooks);
+        return owner.equals(Hooks.THREAD) ? hooked : new RedirectedCalls(hooked, isThread ? owner : Hooks.THREAD);
+    }
+}
