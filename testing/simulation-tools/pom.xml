@@ -10,7 +10,7 @@
   </parent>
   <artifactId>totemic-simulation-tools</artifactId>
   <name>Totemic simulation-tools</name>
-  <description>What works on simulated runs: shrinks, draws and reads them, checks histories, plants faults.</description>
+  <description>What works on simulated runs: reads traces, checks histories, plants faults.</description>
 
   <properties>
     <module.name>io.totemic.simulation.tools</module.name>

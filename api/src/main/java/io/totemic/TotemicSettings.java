@@ -6,6 +6,7 @@ package io.totemic;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException.BadValue;
+import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.cpg.core.CpgSettings;
@@ -75,7 +76,9 @@ public record TotemicSettings(ClusterConfig cluster, NodeId self, CpgSettings gr
         }
     }
 
-    private static CpgSettings groups(final Config groups) {
+    /** Reads the block {@code totemic.groups}. */
+    @InternalApi
+    public static CpgSettings groups(final Config groups) {
         try {
             return new CpgSettings(
                     groups.getMemorySize("credit").toBytes(),

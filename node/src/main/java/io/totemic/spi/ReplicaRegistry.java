@@ -5,6 +5,7 @@
 package io.totemic.spi;
 
 import io.totemic.Replicas.Status;
+import io.totemic.annotation.InternalApi;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.SickNode;
 import io.totemic.spi.ReplicaCommand.Depart;
@@ -44,6 +45,13 @@ public final class ReplicaRegistry {
 
     /** What a replica has received because it lagged behind: a snapshot, or the entries that it had missed. */
     public record CaughtUp(boolean isSnapshot, long bytes) {}
+
+    /** Sees the states of the replicas of a simulated node. */
+    @InternalApi
+    public interface Watch {
+        /** Replicas that report equal versions must have equal states. The version is null if that is not certain. */
+        void onState(String group, Object version, Object state);
+    }
 
     /** Keeps a group from counting as serving while its replica serves, but the service on top of it does not yet. */
     public final class Delay implements AutoCloseable {
@@ -148,6 +156,14 @@ public final class ReplicaRegistry {
             hasOnlyKeepers = now;
         }
 
+        /** The replica has applied an entry. */
+        @InternalApi
+        public void onState(final Object version, final Object state) {
+            if (watch != null) {
+                watch.onState(status.group(), version, state);
+            }
+        }
+
         /** Notes how the replica has caught up. */
         public void onCaughtUp(final CaughtUp how) {
             caughtUp = how;
@@ -193,6 +209,7 @@ public final class ReplicaRegistry {
     private final HostedSessions sessions = new HostedSessions();
     private final Keeping keeping = new Keeping();
     private final StateBudget budget;
+    private Watch watch;
 
     ReplicaRegistry(final StateBudget budget) {
         this.budget = budget;
@@ -228,6 +245,19 @@ public final class ReplicaRegistry {
                 .forEach((group, each) -> all.put(
                         group, new Inspection(each.status(), each.isDurable, each.content.get(), each.hasOnlyKeepers)));
         return List.copyOf(all.values());
+    }
+
+    /** Called by a simulation, before any replica starts. */
+    @InternalApi
+    public void watch(final Watch newWatch) {
+        watch = newWatch;
+    }
+
+    /** What operators see of the replica of this group; null if there is none. */
+    @InternalApi
+    public Content contentOf(final String group) {
+        final Registration registration = oldestByGroup().get(group);
+        return registration == null ? null : registration.content.get();
     }
 
     /** The sessions of the clients that this node acts for. */

@@ -5,11 +5,13 @@
 package io.totemic.simulation;
 
 import io.totemic.TotemicNode;
+import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.core.CpgSettings;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.simulation.check.Checker;
 import io.totemic.simulation.check.Checkers;
 import io.totemic.simulation.check.EverythingDelivered;
@@ -20,14 +22,20 @@ import io.totemic.simulation.check.TraceHash;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Schedule;
+import io.totemic.simulation.user.Owner;
+import io.totemic.simulation.user.ReplicaWatch;
+import io.totemic.simulation.user.RunLog;
+import io.totemic.simulation.user.UserCode;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -53,6 +61,10 @@ public final class DrivenRun {
     private final List<String> failures = new ArrayList<>();
     private final Workload workload;
     private final NodeTasks tasks;
+    /** Null in a run without the agent, as is {@link #replicas}. */
+    private final UserCode userCode;
+
+    private final ReplicaWatch replicas;
     private final SimulatedNetwork network;
     private final SimulatedNodes nodes;
     private final TreeMap<NodeId, NodeActors> actors = new TreeMap<>();
@@ -67,7 +79,7 @@ public final class DrivenRun {
     private boolean isRunning;
     private boolean hasEnded;
 
-    DrivenRun(final SimulatedSystem system, final long seed, final ClusterSettings settings) {
+    DrivenRun(final SimulatedSystem system, final long seed, final ClusterSettings settings, final boolean hasAgent) {
         this.system = system;
         this.settings = settings;
         scheduling = system.scheduling();
@@ -77,13 +89,21 @@ public final class DrivenRun {
         trace.conditions(Trace.Conditions.FAULTS);
         trace.windowFrames(config.totem().windowSizeMessages());
         SimulatedConfig.noteQuorum(config, trace);
-        workload = new Workload(scheduling, trace, CpgSettings.DEFAULT.stallNs());
+        final CpgSettings groups =
+                TotemicSettings.groups(system.shared().settings().config().getConfig("totemic.groups"));
+        workload = new Workload(scheduling, trace, groups.stallNs());
         tasks = new NodeTasks(scheduling, this::onActorFailure);
-        scheduling.watchTasks(tasks);
+        userCode = hasAgent ? new UserCode(scheduling, seed) : null;
+        replicas = hasAgent ? new ReplicaWatch(userCode) : null;
+        scheduling.watchTasks(hasAgent ? new UserTasks(userCode, replicas, tasks, () -> !failures.isEmpty()) : tasks);
+        if (hasAgent) {
+            PekkoLog.listen(system.shared(), userCode);
+            scheduling.drainTasks();
+        }
         network = new SimulatedNetwork(scheduling, settings.nodes(), LinkConditions.CALM);
         nodes = new SimulatedNodes(
                 system,
-                SimulatedConfig.nodeSettings(config, CpgSettings.DEFAULT, 0),
+                SimulatedConfig.nodeSettings(config, groups, 0),
                 network,
                 false,
                 trace,
@@ -94,6 +114,31 @@ public final class DrivenRun {
     /** Sets a callback that receives each node that starts, before the node does anything. */
     public void onStarted(final Consumer<NodeId> newOnStarted) {
         onStarted = newOnStarted;
+    }
+
+    /** What runs the code of the user; empty in a run without the agent. */
+    public Optional<UserCode> userCode() {
+        return Optional.ofNullable(userCode);
+    }
+
+    /**
+     * The process of a node.
+     *
+     * @throws IllegalStateException if the node is down
+     */
+    public Owner processOf(final NodeId node) {
+        actorsOf(node);
+        return nodes.running(node);
+    }
+
+    /** Runs code of the user that does not block, as a part of this node. */
+    public <T> T within(final NodeId node, final Supplier<T> code) {
+        return scheduling.watch().within(processOf(node), true, code);
+    }
+
+    /** Whether time cannot pass, because the test has failed or has been waiting for this moment. */
+    public boolean isHalted() {
+        return scheduling.watch().isHalted();
     }
 
     /** Virtual time since the start of the run, in ns. */
@@ -139,6 +184,17 @@ public final class DrivenRun {
 
     /** Applies the action at once. */
     public void apply(final Action action) {
+        if (action instanceof Action.Crash crash && isUp(crash.node())) {
+            final SimulatedNode crashed = nodes.running(crash.node());
+            crashed.cutPower();
+            userCode().ifPresent(code -> code.onCrash(crashed));
+        }
+        applyInOrder(action);
+        userCode().ifPresent(UserCode::checkpoint);
+    }
+
+    /** A node that gives up ends like one that crashes, but the code of its application still hears of that. */
+    private void applyInOrder(final Action action) {
         if (action.isOfMember()) {
             // Users have members of their own.
             return;
@@ -262,6 +318,7 @@ public final class DrivenRun {
         nodes.heal();
         tasks.unblock();
         tasks.release();
+        userCode().ifPresent(UserCode::onHealed);
         disturbedUntilNs = scheduling.nowNs();
         needsHealing = false;
     }
@@ -312,7 +369,7 @@ public final class DrivenRun {
     public <T> ActorRef<T> spawn(final NodeId node, final Behavior<T> behavior, final String name) {
         final NodeActors host = actorsOf(node);
         hasUsers = true;
-        return host.spawn(behavior, name);
+        return host.spawn(behavior, name, true);
     }
 
     /** What the services of a running node share. */
@@ -322,7 +379,7 @@ public final class DrivenRun {
 
     /** Spawns an actor that belongs to no node. */
     public <T> ActorRef<T> spawnOutside(final Behavior<T> behavior, final String name) {
-        final ActorRef<T> actor = system.spawn(behavior, name);
+        final ActorRef<T> actor = scheduling.watch().within(null, false, () -> system.spawn(behavior, name));
         outside.add(actor);
         return actor;
     }
@@ -330,16 +387,25 @@ public final class DrivenRun {
     /** What has failed so far: protocol actors and actors of users. Also names a foreign thread that took part. */
     public List<String> failures() {
         final List<String> all = new ArrayList<>(failures);
+        userCode().ifPresent(code -> all.addAll(code.findings().texts()));
         if (scheduling.foreignThread() != null) {
             all.add("thread " + scheduling.foreignThread()
-                    + " submitted a task to the simulation, which must have only one thread");
+                    + " submitted a task to the simulation, but is not one of its threads");
         }
         return all;
     }
 
     /** The exception of the first actor that failed; null if there is none. */
     public Throwable cause() {
-        return cause;
+        return cause != null || userCode == null ? cause : userCode.findings().cause();
+    }
+
+    /** The last checks of the user's code, which add to the {@link #failures}. */
+    public void finishUserCode() {
+        if (userCode != null) {
+            userCode.finish();
+            replicas.compareAll();
+        }
     }
 
     /**
@@ -373,8 +439,13 @@ public final class DrivenRun {
         return TraceHash.of(trace, scheduling.digest());
     }
 
-    /** Ends all nodes and actors. Returns false if that is impossible, since an exception has interrupted the run. */
+    /** Ends all nodes and actors. Returns whether the actor system can be used for another run. */
     boolean end() {
+        if (userCode != null) {
+            // Nothing else needs stopping, since the actor system has no threads and is not used again.
+            userCode.close();
+            return false;
+        }
         if (isRunning) {
             return false;
         }
@@ -395,6 +466,10 @@ public final class DrivenRun {
     }
 
     private void onActorFailure(final SimulatedNode node, final String actor, final Throwable failure) {
+        if (userCode != null) {
+            userCode.thrown(node, "actor " + actor, failure);
+            return;
+        }
         failures.add("actor " + actor + " on node " + node.process().node() + " failed: " + failure);
         if (cause == null) {
             cause = failure;
@@ -406,18 +481,42 @@ public final class DrivenRun {
         public void started(final SimulatedNode node, final RingNames names) {
             workload.started(node, names);
             final NodeId id = node.process().node();
-            actors.put(
-                    id,
-                    new NodeActors(
-                            system,
+            final NodeActors started = scheduling
+                    .watch()
+                    .within(
                             node,
-                            Schedule.nodes(
-                                    IntStream.rangeClosed(1, settings.nodes()).toArray()),
-                            settings.hasSystemPerNode(),
-                            tasks,
-                            () -> apply(new Action.Leave(id)),
-                            () -> apply(new Action.Crash(id))));
+                            false,
+                            () -> new NodeActors(
+                                    system,
+                                    node,
+                                    Schedule.nodes(IntStream.rangeClosed(1, settings.nodes())
+                                            .toArray()),
+                                    settings.hasSystemPerNode(),
+                                    tasks,
+                                    () -> applyInOrder(new Action.Leave(id)),
+                                    () -> applyInOrder(new Action.Crash(id)),
+                                    view -> log(node, view)));
+            actors.put(id, started);
+            final NodeResources resources = resources(id);
+            node.leavesWhen(() -> nodes.running(id) != node
+                    || handingOver.contains(id)
+                    || resources.users().isLeaving());
+            if (userCode != null) {
+                replicas.watch(node, resources.registry());
+                started.ownSystem().ifPresent(own -> PekkoLog.listen(own, userCode));
+                userCode.log().add(node, RunLog.Kind.RING, "starts");
+                node.whenResumed(() -> userCode.log().add(node, RunLog.Kind.RING, "goes on after its pause"));
+                node.whenDead(() -> userCode.log().add(node, RunLog.Kind.RING, "ends"));
+            }
             onStarted.accept(id);
+        }
+
+        private void log(final SimulatedNode node, final NodeView view) {
+            final String text = view.verdict() == QuorumVerdict.State.PENDING
+                    ? "has no ring"
+                    : "is on ring " + view.ringId() + " of {" + view.members() + "}, "
+                            + (view.isQuorate() ? "with" : "without") + " quorum";
+            userCode().ifPresent(code -> code.log().add(node, RunLog.Kind.RING, text));
         }
 
         @Override

@@ -5,6 +5,7 @@
 package io.totemic.simulation;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.simulation.agent.Agent;
 
 /**
  * Begins runs that a test drives step by step, one after another. This object and its runs may be used only by the
@@ -13,22 +14,36 @@ import io.totemic.annotation.InternalApi;
 @InternalApi
 public final class DrivenSimulation implements AutoCloseable {
 
-    private SimulatedSystem system = new SimulatedSystem();
+    private final boolean hasAgent;
+    private SimulatedSystem system;
     private DrivenRun current;
+
+    /** For Totemic's own histories, whose code neither blocks nor reads a clock. All runs share an actor system. */
+    public DrivenSimulation() {
+        this(false);
+    }
+
+    private DrivenSimulation(final boolean hasAgent) {
+        this.hasAgent = hasAgent;
+    }
+
+    /** For tests with any code. Each run has an actor system of its own. */
+    public static DrivenSimulation forUsers() {
+        return new DrivenSimulation(Agent.install());
+    }
 
     /** Ends the previous run and begins another, in which all nodes are down. */
     public DrivenRun begin(final long seed, final ClusterSettings settings) {
         if (!endCurrent()) {
-            // A system whose run has hung, or was interrupted by an exception, cannot be used again, and has nothing to
-            // close.
-            system = new SimulatedSystem();
+            // A system that cannot be used again has nothing to close.
+            system = new SimulatedSystem(hasAgent ? SystemSettings.forUsers() : SystemSettings.plain());
         }
-        current = new DrivenRun(system, seed, settings);
+        current = new DrivenRun(system, seed, settings, hasAgent);
         return current;
     }
 
     private boolean endCurrent() {
-        return current == null || current.end();
+        return current != null && current.end();
     }
 
     @Override

@@ -20,10 +20,13 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.VoteQuorum;
+import io.totemic.simulation.user.Owner;
 import io.totemic.spi.NodeResources;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -37,8 +40,7 @@ import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * The actors of a user on one incarnation of a node, and the node as they see it. They die with the node, without a
- * {@code PostStop}.
+ * The actors of a user on one incarnation of a node, and the node as they see it. They end with the node.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // completed on this thread, by callbacks that only record
 final class NodeActors {
@@ -51,6 +53,7 @@ final class NodeActors {
     private final NodeTasks tasks;
     private final Runnable onLeave;
     private final Runnable onAbandon;
+    private final Consumer<NodeView> onView;
     private final TotemicNode totemic;
     private final ActorSystem<?> own;
     private final List<ActorRef<?>> users = new ArrayList<>();
@@ -72,12 +75,14 @@ final class NodeActors {
             final boolean hasOwnSystem,
             final NodeTasks tasks,
             final Runnable onLeave,
-            final Runnable onAbandon) {
+            final Runnable onAbandon,
+            final Consumer<NodeView> onView) {
         this.system = system;
         this.node = node;
         this.tasks = tasks;
         this.onLeave = onLeave;
         this.onAbandon = onAbandon;
+        this.onView = onView;
         node.actors().forEach(actor -> tasks.ownProtocolActor(node, actor));
         node.whenDead(this::end);
         final NodeId self = node.process().node();
@@ -121,7 +126,7 @@ final class NodeActors {
 
             @Override
             public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
-                return NodeActors.this.spawn(behavior, name);
+                return NodeActors.this.spawn(behavior, name, false);
             }
 
             @Override
@@ -143,18 +148,25 @@ final class NodeActors {
         return new NodeView(node.process().node(), true, ringId, members, verdict);
     }
 
-    /** Spawns an actor of a user. */
-    <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name) {
-        final Behavior<T> mortal = Behaviors.intercept(Observed::new, behavior);
-        final ActorRef<T> user;
+    /** The actor system that the node has to itself, if it has one. */
+    Optional<ActorSystem<?>> ownSystem() {
+        return Optional.ofNullable(own);
+    }
+
+    /** Spawns an actor of a user, or of one of Totemic's services. */
+    <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name, final boolean isOfUser) {
+        final Behavior<T> mortal = Behaviors.intercept(() -> new Observed<>(isOfUser), behavior);
+        final ActorRef<T> actor = system.scheduling()
+                .watch()
+                .within(
+                        node,
+                        isOfUser,
+                        () -> own == null ? system.spawn(mortal, name) : system.spawn(own, mortal, name));
         if (own == null) {
-            user = system.spawn(mortal, name);
-            tasks.own(node, user);
-        } else {
-            user = system.spawn(own, mortal, name);
+            tasks.own(node, actor);
         }
-        users.add(user);
-        return user;
+        users.add(actor);
+        return actor;
     }
 
     private void end() {
@@ -169,6 +181,7 @@ final class NodeActors {
         ringId = changed.ringId();
         members = changed.members();
         verdict = changed.verdict().state();
+        onView.accept(view());
         return Behaviors.same();
     }
 
@@ -224,15 +237,17 @@ final class NodeActors {
     }
 
     /**
-     * Wraps each actor of a user. An actor whose process was killed receives no {@code PostStop}. An exception that
-     * gets here was not handled by any supervisor, and is a failure. Pekko would not report it, since nobody is the
-     * parent of these actors.
+     * Wraps each actor that is spawned for the node. An exception that gets here was not handled by any supervisor, and
+     * is a failure. Pekko would not report it, since nobody is the parent of these actors.
      */
     private final class Observed<T> extends BehaviorInterceptor<T, T> {
 
+        private final boolean isOfUser;
+
         @SuppressWarnings("unchecked") // passes on every message that its actor accepts
-        private Observed() {
+        private Observed(final boolean isOfUser) {
             super((Class<T>) Object.class);
+            this.isOfUser = isOfUser;
         }
 
         @Override
@@ -249,7 +264,9 @@ final class NodeActors {
         @Override
         public Behavior<T> aroundSignal(
                 final TypedActorContext<T> context, final Signal signal, final SignalTarget<T> target) {
-            return signal instanceof PostStop && node.isDead()
+            // A node that has left stops the user's actors in order. One that has crashed has ended at once.
+            final boolean isOrderly = isOfUser && node.phase() == Owner.Phase.STOPPING;
+            return signal instanceof PostStop && node.isDead() && !isOrderly
                     ? Behaviors.same()
                     : observe(context, () -> target.apply(context, signal));
         }
@@ -257,7 +274,7 @@ final class NodeActors {
         private Behavior<T> observe(final TypedActorContext<T> context, final Supplier<Behavior<T>> turn) {
             try {
                 return turn.get();
-            } catch (final RuntimeException | Error failure) {
+            } catch (final Throwable failure) {
                 tasks.failed(node, context.asJava().getSelf(), failure);
                 throw failure;
             }

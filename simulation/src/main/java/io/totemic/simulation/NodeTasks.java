@@ -15,10 +15,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.ActorInitializationException;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.internal.InterceptorImpl;
+import org.apache.pekko.actor.typed.internal.adapter.ActorAdapter;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.dispatch.Mailbox;
 import org.apache.pekko.dispatch.sysmsg.Failed;
@@ -155,7 +159,9 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     /** Runs a task as another thread of the node would: the ring may move on before it is done. */
     void runBeside(final Runnable task) {
         final boolean isSlow = scheduling.random().nextInt(SLOW_TASKS) == 0;
-        scheduling.schedule(scheduling.random().nextInt(isSlow ? SLOW_BESIDE_NS : BESIDE_NS), task);
+        scheduling.schedule(
+                scheduling.random().nextInt(isSlow ? SLOW_BESIDE_NS : BESIDE_NS),
+                scheduling.watch().timer(task, null, false));
     }
 
     /** Releases the waiting tasks of nodes that are no longer paused, or have ended. */
@@ -232,10 +238,30 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
         SystemMessage message = parent.mailbox()._systemQueueDoNotCallMeDirectly();
         while (message != null) {
             if (message instanceof Failed failed && failed.child().equals(actor.self())) {
-                failures.failed(node, actor.self().path().toStringWithoutAddress(), failed.cause());
+                if (!isHandledBy(parent, failed)) {
+                    failures.failed(node, actor.self().path().toStringWithoutAddress(), failed.cause());
+                }
                 return;
             }
             message = message.next();
         }
+    }
+
+    /**
+     * A classic actor supervises its children. A typed one that watches a child hears of its failure, and fails itself
+     * unless it handles that. Totemic's own parents, such as that of a singleton, would hide the failure.
+     */
+    private static boolean isHandledBy(final ActorCell parent, final Failed failed) {
+        if (!(parent.actor() instanceof ActorAdapter<?> typed)) {
+            return parent.actor() != null
+                    && !parent.actor().getClass().getName().startsWith("org.apache.pekko.stream.")
+                    && !(failed.cause() instanceof ActorInitializationException);
+        }
+        Behavior<?> behavior = typed.currentBehavior();
+        while (behavior instanceof InterceptorImpl<?, ?> interceptor) {
+            behavior = interceptor.nestedBehavior();
+        }
+        return parent.isWatching(failed.child())
+                && !behavior.getClass().getName().startsWith("io.totemic.");
     }
 }

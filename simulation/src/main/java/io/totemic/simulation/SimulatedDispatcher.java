@@ -6,6 +6,7 @@ package io.totemic.simulation;
 
 import com.typesafe.config.Config;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
@@ -17,12 +18,16 @@ import org.apache.pekko.dispatch.ExecutorServiceFactory;
 /** Runs the actors of a system on the simulation that creates the system. Pekko instantiates this class by its name. */
 public final class SimulatedDispatcher extends ExecutorServiceConfigurator {
 
-    private final SimulatedScheduling scheduling;
+    /** Code on these dispatchers is Pekko's or Totemic's, unless the user's code has submitted it. */
+    private static final Set<String> BUILT_IN =
+            Set.of("pekko.actor.default-dispatcher", "pekko.actor.internal-dispatcher");
 
-    /** Called by Pekko while the simulation creates its system. */
+    private final SimulatedScheduler scheduler;
+
+    /** Called by Pekko when a dispatcher is first needed. */
     public SimulatedDispatcher(final Config config, final DispatcherPrerequisites prerequisites) {
         super(config, prerequisites);
-        scheduling = SimulatedSystem.schedulingInCreation();
+        scheduler = (SimulatedScheduler) prerequisites.scheduler();
     }
 
     @Override
@@ -30,22 +35,24 @@ public final class SimulatedDispatcher extends ExecutorServiceConfigurator {
         return new ExecutorServiceFactory() {
             @Override
             public ExecutorService createExecutorService() {
-                return new OnSimulation(scheduling);
+                return new OnSimulation(scheduler, !BUILT_IN.contains(id));
             }
         };
     }
 
     private static final class OnSimulation extends AbstractExecutorService {
-        private final SimulatedScheduling scheduling;
+        private final SimulatedScheduler scheduler;
+        private final boolean mayBlock;
         private boolean isShutdown;
 
-        private OnSimulation(final SimulatedScheduling scheduling) {
-            this.scheduling = scheduling;
+        private OnSimulation(final SimulatedScheduler scheduler, final boolean mayBlock) {
+            this.scheduler = scheduler;
+            this.mayBlock = mayBlock;
         }
 
         @Override
         public void execute(final Runnable task) {
-            scheduling.execute(task);
+            scheduler.dispatch(task, mayBlock);
         }
 
         @Override

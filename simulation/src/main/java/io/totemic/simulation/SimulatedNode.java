@@ -13,6 +13,7 @@ import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.user.Owner;
 import io.totemic.storage.Disk;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.StoredState;
@@ -34,6 +35,7 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,7 +46,7 @@ import org.apache.pekko.actor.typed.Props;
  * One incarnation of a node: the production guardian on a simulated ring loop. Each turn of the loop is an event, and
  * the seed decides how much input a turn takes.
  */
-final class SimulatedNode {
+final class SimulatedNode implements Owner {
 
     /** Longest data frame on a network with an MTU of 1500 bytes. */
     static final int MAX_FRAME_BYTES = 1440;
@@ -63,6 +65,7 @@ final class SimulatedNode {
     private final SimulatedSystem system;
     private final SimulatedScheduling scheduling;
     private final Trace.ProcessId process;
+    private final String name;
     private final SimulatedLinks links;
     private final SimulatedClock clock;
     private final SimulatedDisk.Mount disk;
@@ -84,7 +87,10 @@ final class SimulatedNode {
     /** Tasks of the application that wait for the end of a pause. */
     private final Queue<Runnable> waiting = new ArrayDeque<>();
 
+    private Runnable onResumed = () -> {};
+    private BooleanSupplier isLeaving = () -> false;
     private boolean isDead;
+    private boolean hasEnded;
     private long pauseBeganNs = Deadlines.NONE;
     private long pausedUntilNs;
 
@@ -101,6 +107,7 @@ final class SimulatedNode {
             final TraceProbe probe) {
         this.system = system;
         this.process = process;
+        name = "node " + process.node();
         this.clock = clock;
         scheduling = system.scheduling();
         links = new SimulatedLinks(
@@ -183,14 +190,45 @@ final class SimulatedNode {
         return disk.replicaFiles();
     }
 
-    /** How long the node stays paused, in ns; 0 or less if it is not paused. */
-    long pauseLeftNs() {
+    @Override
+    public String name() {
+        return name;
+    }
+
+    @Override
+    public int node() {
+        return process.node().value();
+    }
+
+    @Override
+    public Phase phase() {
+        if (isDead) {
+            return hasEnded ? Phase.ENDED : Phase.STOPPING;
+        }
+        return isLeaving.getAsBoolean() ? Phase.LEAVING : Phase.RUNNING;
+    }
+
+    void whenResumed(final Runnable action) {
+        onResumed = action;
+    }
+
+    void leavesWhen(final BooleanSupplier condition) {
+        isLeaving = condition;
+    }
+
+    /** The {@link #crash} that follows lets no code of this node run, not even to stop. */
+    void cutPower() {
+        hasEnded = true;
+    }
+
+    @Override
+    public long pauseLeftNs() {
         return isDead ? 0 : pausedUntilNs - scheduling.nowNs();
     }
 
     /** Spawns an actor on this node, which dies with the node. */
-    <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name) {
-        final ActorRef<T> actor = system.spawn(behavior, name);
+    <T> ActorRef<T> spawn(final Behavior<T> behavior, final String actorName) {
+        final ActorRef<T> actor = scheduling.watch().within(this, false, () -> system.spawn(behavior, actorName));
         actors.add(actor);
         return actor;
     }
@@ -222,6 +260,7 @@ final class SimulatedNode {
     void execute(final Runnable task) {
         scheduling.execute(() -> {
             if (!isDead) {
+                scheduling.watch().actFor(this);
                 task.run();
             }
         });
@@ -240,6 +279,7 @@ final class SimulatedNode {
         onDeath.forEach(Runnable::run);
         actors.forEach(system::stop);
         scheduling.drainTasks();
+        hasEnded = true;
     }
 
     /** Passes an operator's request about keys to the node, without waiting for the answer. */
@@ -338,6 +378,7 @@ final class SimulatedNode {
             scheduleTurn(0);
             return;
         }
+        scheduling.watch().actFor(this);
         while (!waiting.isEmpty()) {
             waiting.remove().run();
         }
@@ -359,6 +400,7 @@ final class SimulatedNode {
         if (pauseBeganNs != Deadlines.NONE) {
             final long lengthNs = pausedUntilNs - pauseBeganNs;
             pauseBeganNs = Deadlines.NONE;
+            onResumed.run();
             if (lengthNs > lateTurnThresholdNs) {
                 duty.onPause(new Pause(lengthNs, 0, lateTurnThresholdNs));
             }
@@ -413,6 +455,7 @@ final class SimulatedNode {
             }
             event = null;
             dueNs = Deadlines.NONE;
+            scheduling.watch().actFor(SimulatedNode.this);
             onDue.run();
             wake();
         }

@@ -6,6 +6,7 @@ package io.totemic.simulation;
 
 import com.typesafe.config.Config;
 import io.totemic.calls.SchedulerClock;
+import io.totemic.simulation.user.Owner;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;
@@ -19,10 +20,18 @@ public final class SimulatedScheduler extends AbstractScheduler implements Sched
 
     private final SimulatedScheduling scheduling;
 
+    /** The node that has this actor system to itself; null if all share it. */
+    private final Owner home;
+
     /** Called by Pekko while the simulation creates its system. */
     public SimulatedScheduler(final Config config, final LoggingAdapter log, final ThreadFactory threads) {
         super();
         scheduling = SimulatedSystem.schedulingInCreation();
+        home = scheduling.watch().owner();
+    }
+
+    void dispatch(final Runnable task, final boolean mayBlock) {
+        scheduling.dispatch(task, home, mayBlock);
     }
 
     @Override
@@ -68,14 +77,28 @@ public final class SimulatedScheduler extends AbstractScheduler implements Sched
         }
 
         private void next(final long delayNs) {
-            event = scheduling.schedule(delayNs, () -> {
-                if (intervalNs > 0) {
-                    next(intervalNs);
-                } else {
-                    isCancelled = true;
-                }
-                executor.execute(runnable);
-            });
+            event = scheduling.schedule(delayNs, scheduling.watch().timer(this::fire, home, isOfActor()));
+        }
+
+        /** Such a timer only puts a message into the mailbox of its own actor. */
+        private boolean isOfActor() {
+            final String name = runnable.getClass().getName();
+            return executor == ExecutionContext.parasitic$.MODULE$
+                    && (name.startsWith("org.apache.pekko.actor.typed.internal.TimerScheduler")
+                            || name.startsWith("org.apache.pekko.actor.Scheduler$"));
+        }
+
+        private void fire() {
+            // A timer that has waited for the end of a pause may have been cancelled meanwhile.
+            if (isCancelled) {
+                return;
+            }
+            if (intervalNs > 0) {
+                next(intervalNs);
+            } else {
+                isCancelled = true;
+            }
+            executor.execute(runnable);
         }
 
         @Override

@@ -4,17 +4,20 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.simulation.user.Loop;
+import io.totemic.simulation.user.Owner;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Virtual time, and the choice of what runs next: tasks of actors in an order drawn from the seed, events in the order
  * of their times. Time does not advance while a task is waiting.
  */
-final class SimulatedScheduling {
+final class SimulatedScheduling implements Loop {
 
     /** An action that runs at a certain time. */
     static final class Event implements Comparable<Event> {
@@ -61,6 +64,40 @@ final class SimulatedScheduling {
 
         /** Called when the task has run. */
         void ran(Runnable task);
+
+        /** Runs a task or an event. */
+        default void run(final Runnable step) {
+            step.run();
+            ran(step);
+        }
+
+        /** Whether no further step may begin for now. */
+        default boolean isHalted() {
+            return false;
+        }
+
+        /** The process whose code is running; null if there is none, or if the watch does not know. */
+        default Owner owner() {
+            return null;
+        }
+
+        /** The task to run in place of one that a dispatcher has received. {@code home} has that to itself. */
+        default Runnable task(final Runnable task, final Owner home, final boolean mayBlock) {
+            return task;
+        }
+
+        /** The same for the action of a timer. */
+        default Runnable timer(final Runnable action, final Owner home, final boolean isOfActor) {
+            return action;
+        }
+
+        /** What the rest of the current event creates belongs to this process. */
+        default void actFor(final Owner owner) {}
+
+        /** What this code creates belongs to this process, and is the user's or not. */
+        default <T> T within(final Owner owner, final boolean isUser, final Supplier<T> code) {
+            return code.get();
+        }
     }
 
     private static final TaskWatch NO_WATCH = new TaskWatch() {
@@ -78,7 +115,7 @@ final class SimulatedScheduling {
 
     private static final long MIX = 0x9E37_79B9_7F4A_7C15L;
 
-    private final Thread thread = Thread.currentThread();
+    private volatile Thread thread = Thread.currentThread();
     private final AtomicReference<String> foreignThread = new AtomicReference<>();
     private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final List<Runnable> tasks = new ArrayList<>();
@@ -119,7 +156,17 @@ final class SimulatedScheduling {
         stepBound = steps + moreSteps;
     }
 
-    long nowNs() {
+    TaskWatch watch() {
+        return taskWatch;
+    }
+
+    @Override
+    public void handTo(final Thread next) {
+        thread = next;
+    }
+
+    @Override
+    public long nowNs() {
         return nowNs;
     }
 
@@ -128,8 +175,8 @@ final class SimulatedScheduling {
         return running;
     }
 
-    /** Number of tasks and events that have run so far. */
-    long steps() {
+    @Override
+    public long steps() {
         return steps;
     }
 
@@ -158,17 +205,32 @@ final class SimulatedScheduling {
         return foreignThread.get();
     }
 
-    /** Adds a task that may run at once, before or after any other. */
-    void execute(final Runnable task) {
+    /** Adds a task that a dispatcher has received; see {@link TaskWatch#task}. */
+    void dispatch(final Runnable task, final Owner home, final boolean mayBlock) {
+        requireOwnThread();
+        execute(taskWatch.task(task, home, mayBlock));
+    }
+
+    @Override
+    public void execute(final Runnable task) {
+        requireOwnThread();
+        if (!taskWatch.holds(task)) {
+            tasks.add(task);
+        }
+    }
+
+    private void requireOwnThread() {
         if (Thread.currentThread() != thread) {
             // Recorded in the run as well, since this exception may end in a thread that nobody watches.
             foreignThread.compareAndSet(null, Thread.currentThread().getName());
             throw new IllegalStateException(
                     "thread " + Thread.currentThread().getName() + " submitted a task to the simulation");
         }
-        if (!taskWatch.holds(task)) {
-            tasks.add(task);
-        }
+    }
+
+    @Override
+    public Runnable after(final long delayNs, final Runnable action) {
+        return schedule(delayNs, action)::cancel;
     }
 
     /** Schedules an event after {@code delayNs}. */
@@ -178,9 +240,9 @@ final class SimulatedScheduling {
         return event;
     }
 
-    /** Runs everything up to {@code untilNs}, which is then the current time. */
+    /** Runs everything up to {@code untilNs}, which is then the current time, unless the watch halts the run. */
     void runUntil(final long untilNs) {
-        while (true) {
+        while (!taskWatch.isHalted()) {
             digest = (digest ^ nowNs ^ (long) tasks.size() << 48) * MIX;
             final Event due = events.peek();
             final boolean isEventDue = due != null && due.atNs <= nowNs;
@@ -193,14 +255,15 @@ final class SimulatedScheduling {
                     step(due.action);
                 }
             } else {
-                nowNs = untilNs;
+                nowNs = Math.max(nowNs, untilNs);
                 return;
             }
         }
     }
 
-    /** Runs the waiting tasks, and those that they create, in order of arrival and without advancing the time. */
-    void drainTasks() {
+    /** Runs the tasks in order of arrival. */
+    @Override
+    public void drainTasks() {
         while (!tasks.isEmpty()) {
             step(tasks.remove(0));
         }
@@ -210,9 +273,8 @@ final class SimulatedScheduling {
         countStep();
         final int waiting = tasks.size();
         running = action;
-        action.run();
+        taskWatch.run(action);
         running = null;
-        taskWatch.ran(action);
         if (tasks.size() > waiting + 1) {
             tasks.subList(waiting, tasks.size()).sort(TaskOrder.INSTANCE);
         }

@@ -5,7 +5,6 @@
 package io.totemic.simulation;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ActorRefWithCell;
@@ -31,15 +30,20 @@ import scala.concurrent.CanAwait;
 final class SimulatedSystem implements AutoCloseable {
 
     private static final ThreadLocal<SimulatedScheduling> IN_CREATION = new ThreadLocal<>();
-    private static final Config CONFIG = ConfigFactory.load("totemic-simulation");
 
+    private final Config config;
     private final SimulatedScheduling scheduling = new SimulatedScheduling();
     private final ActorSystem<SpawnProtocol.Command> system;
     private final List<ActorRef<?>> ofRun = new ArrayList<>();
     private long spawned;
 
     SimulatedSystem() {
-        system = create("totemic-simulation", ActorSystemSetup.create(BootstrapSetup.create(CONFIG)));
+        this(SystemSettings.plain());
+    }
+
+    SimulatedSystem(final Config config) {
+        this.config = config;
+        system = create("totemic-simulation", ActorSystemSetup.create(BootstrapSetup.create(config)));
     }
 
     /**
@@ -47,7 +51,7 @@ final class SimulatedSystem implements AutoCloseable {
      * terminate it.
      */
     ActorSystem<SpawnProtocol.Command> create(final String name, final Setup extension) {
-        return create(name, ActorSystemSetup.create(BootstrapSetup.create(CONFIG), extension));
+        return create(name, ActorSystemSetup.create(BootstrapSetup.create(config), extension));
     }
 
     private ActorSystem<SpawnProtocol.Command> create(final String name, final ActorSystemSetup setup) {

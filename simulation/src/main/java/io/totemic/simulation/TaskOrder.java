@@ -6,6 +6,7 @@ package io.totemic.simulation;
 
 import java.util.Comparator;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.RootActorPath;
 import org.apache.pekko.dispatch.Mailbox;
 
 /**
@@ -19,6 +20,8 @@ final class TaskOrder implements Comparator<Runnable> {
 
     static final TaskOrder INSTANCE = new TaskOrder();
 
+    private static final String MATERIALIZER = "StreamSupervisor-";
+
     private TaskOrder() {}
 
     @Override
@@ -29,7 +32,19 @@ final class TaskOrder implements Comparator<Runnable> {
             // Other tasks come from the simulation itself, which always creates them in the same order.
             return Boolean.compare(first != null, second != null);
         }
-        return first.compareTo(second);
+        return compare(first, second);
+    }
+
+    /** As Pekko does, but for the materializers, whose numbers go on from run to run: 10 must come after 9. */
+    private static int compare(final ActorPath first, final ActorPath second) {
+        if (first instanceof RootActorPath || second instanceof RootActorPath) {
+            return first.compareTo(second);
+        }
+        final boolean areNumbered =
+                first.name().startsWith(MATERIALIZER) && second.name().startsWith(MATERIALIZER);
+        final int byLength = areNumbered ? first.name().length() - second.name().length() : 0;
+        final int byName = byLength != 0 ? byLength : first.name().compareTo(second.name());
+        return byName != 0 ? byName : compare(first.parent(), second.parent());
     }
 
     private static ActorPath pathOf(final Runnable task) {

@@ -7,14 +7,17 @@ package io.totemic.examples.counter
 import io.totemic.{ByteGroup, TotemicNode}
 import io.totemic.examples.counter.ReplicatedCounter.{Add, Answer, Command, GetValue, TryAgain, Value}
 import io.totemic.protocol.group.MemberEvent
-import io.totemic.simulation.kit.{PerNode, Seeds, SimulatedCluster}
+import io.totemic.simulation.kit.{PerNode, Seeds, SimulatedCluster, SimulationFailure}
 import io.totemic.simulation.kit.SimulatedCluster.nodes
 import org.apache.pekko.actor.typed.{ActorRef, Behavior}
 import org.apache.pekko.actor.typed.scaladsl.Behaviors
+import org.scalatest.exceptions.TestCanceledException
 import org.scalatest.matchers.should.Matchers
 import org.scalatest.wordspec.AnyWordSpec
 
 import java.nio.charset.StandardCharsets.UTF_8
+import scala.concurrent.{ExecutionContext, Future}
+import scala.concurrent.ExecutionContext.parasitic
 import scala.concurrent.duration._
 import scala.jdk.CollectionConverters._
 import scala.jdk.DurationConverters._
@@ -69,6 +72,30 @@ final class ReplicatedCounterSpec extends AnyWordSpec with Matchers {
 
       heard.await(3, 10.seconds.toJava).asScala shouldBe List.fill(3)("2 says hello")
       cluster.ask(counters on 2)(new Add(5, _)) shouldBe new Value(5)
+    }
+
+    "keep what must always hold, and reach what some seed must" in simulated { (cluster, counters) =>
+      val answers = cluster.probe(classOf[Answer])
+      cluster.always("no sum is above 5", () => !answers.received.contains(new Value(10)))
+      cluster.sometimes("the sum is 5", () => answers.received.contains(new Value(5)))
+
+      counters.tell(1, new Add(5, answers.ref))
+      cluster.runFor(1.second.toJava)
+    }
+  }
+
+  "The test kit" should {
+
+    "fail for an assertion that a future has swallowed" in {
+      val failure = the[SimulationFailure] thrownBy simulated { (cluster, _) =>
+        cluster.startThread(2, "main", _ => Future(1 shouldBe 2)(ExecutionContext.global).onComplete(_ => ())(parasitic))
+        cluster.runFor(1.second.toJava)
+      }
+      failure.getMessage should include("an assertion failed in a task on node 2")
+    }
+
+    "leave a cancelled test to ScalaTest" in {
+      a[TestCanceledException] should be thrownBy simulated((_, _) => assume(false))
     }
   }
 

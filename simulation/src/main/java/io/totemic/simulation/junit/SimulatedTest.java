@@ -18,11 +18,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Runs a test of a simulated cluster once for each seed, each time with a new instance of the test class. The method
  * and any {@code @BeforeEach} method may have a parameter of type {@code SimulatedCluster}.
  *
- * <p>After each run the property checkers examine it. The first seed that fails ends the test, and its message says how
- * to replay it. The first seed is run twice, and both runs must be identical. If the system property
- * {@code totemic.seed} is set, only that seed is run.
+ * <p>After each run the property checkers examine it. The first seed that fails ends the test. Its message says how
+ * to replay it, and names the fewest faults with which the test still fails. The first seed is run twice, and both runs
+ * must be identical. If the system property {@code totemic.seed} is set, only that seed is run.
  *
- * <p>Everything runs on the thread of the test. A {@code @Timeout} that uses a separate thread makes the test fail.
+ * <p>A {@code @Timeout} that uses a separate thread makes the test fail.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -6,8 +6,8 @@ package io.totemic.simulation.junit;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.simulation.ClusterSettings;
-import io.totemic.simulation.DrivenSimulation;
 import io.totemic.simulation.kit.SeedRun;
+import io.totemic.simulation.kit.SeedSeries;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.lang.reflect.Method;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
-import org.opentest4j.TestAbortedException;
 
 /** Runs methods that are annotated with {@link SimulatedTest}. */
 @InternalApi
@@ -43,7 +42,10 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
     public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(final ExtensionContext context) {
         final SimulatedTest test = AnnotationSupport.findAnnotation(context.getTestMethod(), SimulatedTest.class)
                 .orElseThrow();
-        final Runs runs = new Runs(new ClusterSettings(test.nodes(), totem(test), test.systemPerNode()));
+        final String name = context.getRequiredTestClass().getSimpleName() + "."
+                + context.getRequiredTestMethod().getName();
+        final Runs runs =
+                new Runs(new SeedSeries(name, new ClusterSettings(test.nodes(), totem(test), test.systemPerNode())));
         context.getStore(NAMESPACE).put(Runs.class, runs);
         final List<TestTemplateInvocationContext> invocations = new ArrayList<>();
         for (final long seed : Seeds.selected(test.from(), test.seeds())) {
@@ -52,6 +54,7 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
                 invocations.add(new SeedInvocation(runs, seed, true));
             }
         }
+        runs.left = invocations.size();
         // JUnit takes the next invocation from the stream only when the previous one has completed.
         return invocations.stream().takeWhile(invocation -> !runs.hasFailed);
     }
@@ -70,27 +73,17 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
 
     /** State that all runs of one test share. JUnit closes it after the test. */
     private static final class Runs implements ExtensionContext.Store.CloseableResource {
-        private final ClusterSettings settings;
-        private DrivenSimulation simulation;
-        private String firstHash;
+        private final SeedSeries series;
+        private int left;
         private boolean hasFailed;
 
-        private Runs(final ClusterSettings settings) {
-            this.settings = settings;
-        }
-
-        private SeedRun begin(final long seed) {
-            if (simulation == null) {
-                simulation = new DrivenSimulation();
-            }
-            return new SeedRun(simulation, seed, settings);
+        private Runs(final SeedSeries series) {
+            this.series = series;
         }
 
         @Override
         public void close() {
-            if (simulation != null) {
-                simulation.close();
-            }
+            series.close();
         }
     }
 
@@ -99,6 +92,7 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
         private final Runs runs;
         private final long seed;
         private final boolean isAgain;
+        private final TestRepetition repetition = new TestRepetition();
         private SeedRun run;
 
         private SeedInvocation(final Runs runs, final long seed, final boolean isAgain) {
@@ -124,7 +118,36 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
 
         @Override
         public SimulatedCluster resolveParameter(final ParameterContext parameter, final ExtensionContext context) {
-            return run().cluster();
+            return repetition.cluster().orElseGet(() -> run().cluster());
+        }
+
+        @Override
+        public void interceptBeforeEachMethod(
+                final Invocation<Void> invocation,
+                final ReflectiveInvocationContext<Method> method,
+                final ExtensionContext context)
+                throws Throwable {
+            repetition.addSetUp(method.getExecutable());
+            proceed(invocation, method);
+        }
+
+        @Override
+        public void interceptAfterEachMethod(
+                final Invocation<Void> invocation,
+                final ReflectiveInvocationContext<Method> method,
+                final ExtensionContext context)
+                throws Throwable {
+            proceed(invocation, method);
+        }
+
+        /** A method without the cluster may set up something real, such as a database. */
+        private void proceed(final Invocation<Void> invocation, final ReflectiveInvocationContext<Method> method)
+                throws Throwable {
+            if (method.getArguments().stream().anyMatch(SimulatedCluster.class::isInstance)) {
+                run().inVirtualTime(invocation::proceed);
+            } else {
+                invocation.proceed();
+            }
         }
 
         @Override
@@ -133,28 +156,27 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
                 final ReflectiveInvocationContext<Method> method,
                 final ExtensionContext context)
                 throws Throwable {
+            runs.left--;
             try {
-                invocation.proceed();
-                noteHash(run().finish());
-            } catch (final TestAbortedException aborted) {
-                throw aborted;
+                run().inVirtualTime(() -> {
+                    invocation.proceed();
+                    runs.series.finish(run);
+                });
             } catch (final Throwable thrown) {
+                if (SeedSeries.isAbort(thrown)) {
+                    throw thrown;
+                }
                 runs.hasFailed = true;
-                throw run().failure(thrown);
+                throw runs.series.explain(run(), thrown, cluster -> repetition.run(context, cluster));
             }
-        }
-
-        private void noteHash(final String hash) {
-            if (isAgain && runs.firstHash != null) {
-                run.requireSame(runs.firstHash, hash);
-            } else if (runs.firstHash == null) {
-                runs.firstHash = hash;
+            if (runs.left == 0) {
+                runs.series.requireReached();
             }
         }
 
         private SeedRun run() {
             if (run == null) {
-                run = runs.begin(seed);
+                run = runs.series.begin(seed);
             }
             return run;
         }

@@ -7,13 +7,23 @@ package io.totemic.simulation.kit;
 import io.totemic.annotation.InternalApi;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.DrivenSimulation;
+import io.totemic.simulation.user.StepLog;
+import io.totemic.simulation.user.UserCode;
+import java.util.Optional;
 
 /** One run of a test with one seed. Used by test runners; tests see only the cluster. */
 @InternalApi
 public final class SeedRun {
 
+    /** A method of a test. */
+    public interface Part {
+        void run() throws Throwable;
+    }
+
     private final long seed;
     private final SimulatedCluster cluster;
+    private Optional<StepLog> steps = Optional.empty();
+    private String hash;
 
     /** Begins a run with this seed. */
     public SeedRun(final DrivenSimulation simulation, final long seed, final ClusterSettings settings) {
@@ -26,10 +36,26 @@ public final class SeedRun {
         return cluster;
     }
 
+    /** Runs a method of the test with virtual clocks. The test runner around it needs real ones. */
+    public void inVirtualTime(final Part part) throws Throwable {
+        cluster.anyUserCode().ifPresent(UserCode::enter);
+        try {
+            part.run();
+        } finally {
+            cluster.anyUserCode().ifPresent(UserCode::exit);
+        }
+    }
+
+    void recordSteps() {
+        steps = cluster.anyUserCode().map(UserCode::recordSteps);
+    }
+
     /** Runs the checkers. To be called when the test method has returned. Returns the hash of the run. */
     public String finish() {
         cluster.check();
-        return cluster.hash();
+        hash = cluster.hash();
+        cluster.checkWaits();
+        return hash;
     }
 
     /**
@@ -44,19 +70,19 @@ public final class SeedRun {
     }
 
     /**
-     * Requires that two runs of this seed were identical.
+     * Requires that this run was identical to an earlier one of its seed.
      *
-     * @throws SimulationFailure if the hashes differ
+     * @throws SimulationFailure if it was not
      */
-    public void requireSame(final String firstHash, final String secondHash) {
-        if (!firstHash.equals(secondHash)) {
+    void requireSameAs(final SeedRun first) {
+        if (!first.hash.equals(hash)) {
             throw new SimulationFailure(
-                    "seed " + seed + " was run twice with different results, so a failure could not be replayed."
-                            + " Usual causes in actors and in the test: the wall clock (System.nanoTime, Instant.now),"
-                            + " Random, ThreadLocalRandom, Math.random or UUID.randomUUID instead of the cluster's"
-                            + " random(), threads and futures of other executors, iteration over a HashMap or HashSet"
-                            + " of ActorRefs or other objects with identity hash codes, and static or shared state"
-                            + " that outlives a run",
+                    "seed " + seed + " was run twice with different results, so a failure could not be replayed.\n"
+                            + steps.map(second -> first.steps.orElseThrow().firstDifferenceTo(second) + "\n")
+                                    .orElse("Without the agent, the system clock and random numbers differ too.\n")
+                            + "Usual causes: static or shared state that outlives a run; iteration over a HashMap or"
+                            + " HashSet of objects with identity hash codes; SecureRandom; files, sockets and threads"
+                            + " outside of the simulation",
                     null);
         }
     }

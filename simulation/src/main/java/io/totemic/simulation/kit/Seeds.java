@@ -4,9 +4,9 @@
  */
 package io.totemic.simulation.kit;
 
+import io.totemic.async.Reply;
 import io.totemic.config.ClusterConfig;
 import io.totemic.simulation.ClusterSettings;
-import io.totemic.simulation.DrivenSimulation;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,31 +95,38 @@ public final class Seeds {
     /**
      * Runs the test for each seed.
      *
-     * @throws SimulationFailure at the first seed that fails
+     * @throws SimulationFailure at the first seed that fails. If the test has injected faults, it is repeated first,
+     *     with fewer of them
      */
     public void check(final Consumer<SimulatedCluster> test) {
         final ClusterSettings settings = cluster != null
                 ? new ClusterSettings(cluster, hasSystemPerNode)
                 : new ClusterSettings(nodes, totem, hasSystemPerNode);
-        try (DrivenSimulation simulation = new DrivenSimulation()) {
-            boolean isFirst = true;
-            for (final long seed : selected(from, count)) {
-                final String hash = check(test, new SeedRun(simulation, seed, settings));
-                if (isFirst) {
-                    isFirst = false;
-                    final SeedRun again = new SeedRun(simulation, seed, settings);
-                    again.requireSame(hash, check(test, again));
-                }
-            }
+        final List<Long> seeds = selected(from, count);
+        try (SeedSeries series = new SeedSeries(nameOfCaller(), settings)) {
+            seeds.stream().limit(1).forEach(seed -> check(test, series, seed));
+            seeds.forEach(seed -> check(test, series, seed));
+            series.requireReached();
         }
     }
 
-    private static String check(final Consumer<SimulatedCluster> test, final SeedRun run) {
+    private static String nameOfCaller() {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.filter(frame -> !frame.getClassName().equals(Seeds.class.getName()))
+                        .findFirst())
+                .map(frame -> frame.getClassName().replaceAll(".*\\.", "") + "-line-" + frame.getLineNumber())
+                .orElse("test");
+    }
+
+    private static void check(final Consumer<SimulatedCluster> test, final SeedSeries series, final long seed) {
+        final SeedRun run = series.begin(seed);
         try {
-            test.accept(run.cluster());
-            return run.finish();
-        } catch (final RuntimeException | AssertionError thrown) {
-            throw run.failure(thrown);
+            run.inVirtualTime(() -> {
+                test.accept(run.cluster());
+                series.finish(run);
+            });
+        } catch (final Throwable thrown) {
+            throw Reply.rethrown(SeedSeries.isAbort(thrown) ? thrown : series.explain(run, thrown, test::accept));
         }
     }
 }

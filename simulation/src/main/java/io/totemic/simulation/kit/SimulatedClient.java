@@ -11,18 +11,19 @@ import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.protocol.NodeId;
+import io.totemic.simulation.user.Owner;
+import io.totemic.simulation.user.UserCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 
-/**
- * A process that uses a simulated cluster as a client, and the faults that it can have. Use only the methods of
- * {@link #totemic} that do not block, because the simulation runs on the thread of the test.
- */
+/** A process that uses a simulated cluster as a client, and the faults that it can have. */
 public final class SimulatedClient {
     private static final long LATENCY_NS = 500_000;
     private static final int PER_MILLE = 1_000;
@@ -59,11 +60,38 @@ public final class SimulatedClient {
 
         @Override
         public Executor callbacks() {
-            return task -> network.at(virtualNs(), () -> inProcess(task));
+            return task -> {
+                final Runnable mayBlock = cluster.anyUserCode()
+                        .map(code -> code.task(task, process, true))
+                        .orElse(task);
+                network.at(virtualNs(), () -> inProcess(mayBlock));
+            };
         }
 
         @Override
         public void close() {}
+    }
+
+    private final class ClientProcess implements Owner {
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public int node() {
+            return 0;
+        }
+
+        @Override
+        public Phase phase() {
+            return isKilled ? Phase.ENDED : Phase.RUNNING;
+        }
+
+        @Override
+        public long pauseLeftNs() {
+            return pausedUntilNs - virtualNs();
+        }
     }
 
     private final SimulatedCluster cluster;
@@ -71,6 +99,8 @@ public final class SimulatedClient {
     private final List<NodeId> servers;
     private final SplittableRandom random;
     private final Wire wire = new Wire();
+    private final Owner process = new ClientProcess();
+    private final String name;
     private final TotemicClient client;
     private long clockNs;
     private long clockSetAtNs;
@@ -90,7 +120,8 @@ public final class SimulatedClient {
         this.servers = servers;
         random = cluster.random().split();
         clockNs = random.nextLong();
-        client = TotemicClient.over(wire, network.nextName(), sessionTimeout);
+        name = network.nextName();
+        client = TotemicClient.over(wire, name, sessionTimeout);
     }
 
     /** The client as its application sees it. */
@@ -98,14 +129,27 @@ public final class SimulatedClient {
         return client;
     }
 
+    /** Starts a thread in the client's process; see {@link SimulatedCluster#startThread}. */
+    public CompletionStage<Done> startThread(final String threadName, final BlockingCode code) {
+        return cluster.startThread(process, client, threadName, code);
+    }
+
+    /** Like {@link SimulatedCluster#runToCall}, for the code of this client. */
+    public SimulatedClient runToCall(final int calls, final Duration atMost) {
+        cluster.runToCall(process, calls, atMost);
+        return this;
+    }
+
     /** The node to which the client is attached. */
     public Optional<NodeId> node() {
         return client.server().map(wire.servers()::indexOf).map(servers::get);
     }
 
-    /** Stops the timers, answers and callbacks of the process for this long. Its clock runs on. */
+    /** Stops the threads, timers, answers and callbacks of the process for this long. Its clock runs on. */
     public SimulatedClient pause(final Duration duration) {
+        cluster.noteFault(process, FaultCalls.call("pause", duration));
         pausedUntilNs = Math.max(pausedUntilNs, virtualNs() + duration.toNanos());
+        cluster.anyUserCode().ifPresent(UserCode::checkpoint);
         return this;
     }
 
@@ -116,6 +160,7 @@ public final class SimulatedClient {
 
     /** Drops all requests and responses until {@link #heal}. */
     public SimulatedClient cutOff() {
+        cluster.noteFault(process, "cutOff()");
         isCutOff = true;
         return this;
     }
@@ -128,6 +173,7 @@ public final class SimulatedClient {
 
     /** Ends the faults of the client's network. */
     public SimulatedClient heal() {
+        cluster.noteFault(process, "heal()");
         isCutOff = false;
         return delay(Duration.ZERO);
     }
@@ -145,7 +191,9 @@ public final class SimulatedClient {
 
     /** Ends the process without a word to its node. */
     public void kill() {
+        cluster.noteFault(process, "kill()");
         isKilled = true;
+        cluster.anyUserCode().ifPresent(UserCode::checkpoint);
     }
 
     private long virtualNs() {
@@ -154,7 +202,9 @@ public final class SimulatedClient {
 
     private void inProcess(final Runnable task) {
         if (isRunning()) {
+            cluster.anyUserCode().ifPresent(code -> code.actFor(process));
             task.run();
+            cluster.anyUserCode().ifPresent(code -> code.actFor(null));
         } else if (!isKilled) {
             // Threads wake in any order.
             network.at(pausedUntilNs + random.nextLong(LATENCY_NS), () -> inProcess(task));

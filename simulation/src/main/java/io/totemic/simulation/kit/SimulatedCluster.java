@@ -6,28 +6,37 @@ package io.totemic.simulation.kit;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
+import io.totemic.client.Coordinator;
 import io.totemic.client.wire.Limits;
 import io.totemic.config.SystemConfig;
+import io.totemic.embedded.NodeCoordinator;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.simulation.DrivenRun;
 import io.totemic.simulation.NodeView;
 import io.totemic.simulation.SimulatedHost;
+import io.totemic.simulation.agent.Agent;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.PortConditions;
-import io.totemic.simulation.schedule.Scenario;
 import io.totemic.simulation.schedule.Schedule;
 import io.totemic.simulation.schedule.Step;
+import io.totemic.simulation.user.Owner;
+import io.totemic.simulation.user.RunLog;
+import io.totemic.simulation.user.UserCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -37,13 +46,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A cluster in virtual time that runs on the thread of the test. Time passes only during {@code runFor},
- * {@code runUntil}, {@code await...}, {@code settle} and {@code injectFaults}. These methods also throw whatever goes
+ * A cluster in virtual time. Time passes only during {@code runFor}, {@code runUntil}, {@code await...},
+ * {@code settle} and {@code injectFaults}, and while the test method blocks. These methods also throw whatever goes
  * wrong meanwhile, such as an exception in an actor.
  *
  * <p>Nodes have the ids 1, 2, 3, ...; at first all of them are down. Every failure names the seed, the time and the
@@ -53,6 +63,12 @@ public final class SimulatedCluster {
 
     /** Interval in virtual time at which a condition is checked while the cluster runs until it holds. */
     private static final long LOOK_NS = 1_000_000L;
+
+    /** How long the test method may block in a call that has no timeout. */
+    private static final Duration BLOCKED_MAX = Duration.ofMinutes(10);
+
+    /** How long a healthy cluster has after the test to end the wait of a thread. */
+    private static final Duration LAST_WAIT = Duration.ofMinutes(1);
 
     private static final long PAUSE_NOTICED_NS = 100_000_000L;
     private static final long PROLONGATION_NOTICED_NS = 1_000_000_000L;
@@ -68,7 +84,12 @@ public final class SimulatedCluster {
     private final ClientNetwork clients = new ClientNetwork(this);
     private final WallClocks wallClocks = new WallClocks(this);
 
+    private final InjectedFaults faults = new InjectedFaults(this);
+    private final Map<NodeId, Coordinator> coordinators = new TreeMap<>();
+    private final List<Step> applied = new ArrayList<>();
+
     private long pausedUntilNs;
+    private long healedAtNs = -1;
 
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
@@ -77,6 +98,8 @@ public final class SimulatedCluster {
         random = new SplittableRandom(seed ^ SALT);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
         onStarted.add(clients::onStarted);
+        onStarted.add(coordinators::remove);
+        run.userCode().ifPresent(code -> code.connect(wallClocks::timeOf, this::block));
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
 
@@ -153,8 +176,16 @@ public final class SimulatedCluster {
      * A node that is started meanwhile starts again once it has ended.
      */
     public SimulatedCluster leave(final int... nodes) {
-        Arrays.stream(nodes).forEach(node -> run.leave(NodeId.of(node)));
+        Arrays.stream(nodes).forEach(node -> {
+            note("leave", node);
+            run.leave(NodeId.of(node));
+        });
         return this;
+    }
+
+    /** Makes this node announce that it leaves, and end, without waiting for its replicas to hand over. */
+    public SimulatedCluster leaveAtOnce(final int node) {
+        return act(new Action.Leave(NodeId.of(node)));
     }
 
     /** Sends the clients of a running node away, as a daemon does before it leaves. Completes when it may leave. */
@@ -173,6 +204,7 @@ public final class SimulatedCluster {
      * at its next start.
      */
     public SimulatedCluster damageDurableState(final int node) {
+        note("damageDurableState", node);
         run.damageDurableState(NodeId.of(node));
         return this;
     }
@@ -231,6 +263,7 @@ public final class SimulatedCluster {
 
     /** Lets the writes of the node's durable replicas fail until the cluster is healed. */
     public SimulatedCluster failDurableWrites(final int node) {
+        note("failDurableWrites", node);
         run.failDurableWrites(NodeId.of(node));
         return this;
     }
@@ -241,12 +274,14 @@ public final class SimulatedCluster {
      * {@link #heal}.
      */
     public SimulatedCluster blockReplicas(final int node) {
+        note("blockReplicas", node);
         run.setReplicasBlocked(NodeId.of(node), true);
         return this;
     }
 
     /** Ends {@link #blockReplicas}. */
     public SimulatedCluster unblockReplicas(final int node) {
+        note("unblockReplicas", node);
         run.setReplicasBlocked(NodeId.of(node), false);
         return this;
     }
@@ -291,12 +326,14 @@ public final class SimulatedCluster {
 
     /** Like {@link #cut}, on one of the links of the configuration. Nodes move to another link if they have one. */
     public SimulatedCluster cutLink(final int link, final NodeSet from, final NodeSet to) {
+        note("cutLink", link, from, to);
         run.setLinkCut(link, from, to, true);
         return this;
     }
 
     /** Ends a {@link #cutLink}. */
     public SimulatedCluster mendLink(final int link, final NodeSet from, final NodeSet to) {
+        note("mendLink", link, from, to);
         run.setLinkCut(link, from, to, false);
         return this;
     }
@@ -306,8 +343,14 @@ public final class SimulatedCluster {
         return act(new Action.Degrade(from, to, List.of(FrameStream.values()), conditions));
     }
 
+    /** Ends a {@link #degrade}. */
+    public SimulatedCluster restore(final NodeSet from, final NodeSet to) {
+        return act(new Action.Restore(from, to));
+    }
+
     /** Drops the data frames from {@code from} to {@code to} that are longer than this, until the cluster is healed. */
     public SimulatedCluster loseLongData(final NodeSet from, final NodeSet to, final int maxBytes) {
+        note("loseLongData", from, to, maxBytes);
         run.loseLongData(from, to, maxBytes);
         return this;
     }
@@ -319,6 +362,8 @@ public final class SimulatedCluster {
 
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public SimulatedCluster heal() {
+        note("heal");
+        healedAtNs = run.nowNs();
         run.heal();
         return this;
     }
@@ -326,24 +371,32 @@ public final class SimulatedCluster {
     /** Applies any action, including those that have no method here. */
     @InternalApi
     public SimulatedCluster act(final Action action) {
+        if (!action.isWork() && !(action instanceof Action.Start start && run.isUp(start.node()))) {
+            applied.add(new Step(run.nowNs(), action));
+            noteFault(null, FaultCalls.of(action));
+        }
         run.apply(action);
         return this;
     }
 
+    private void note(final String method, final Object... arguments) {
+        noteFault(null, FaultCalls.call(method, arguments));
+    }
+
+    /** Adds a fault to the timeline; {@code victim} is null unless it is a client. */
+    void noteFault(final Owner victim, final String call) {
+        run.userCode().ifPresent(code -> code.log().add(victim, RunLog.Kind.FAULT, call));
+    }
+
     /**
      * Runs the cluster for this duration under faults drawn from the seed, with traffic in a group of the simulation;
-     * then heals it and starts all nodes. Settings that the profile would change in corosync.conf are left alone.
+     * then heals it and starts all nodes. Each call draws other faults. Settings that the profile would change in
+     * corosync.conf are left alone.
      */
     public SimulatedCluster injectFaults(final FaultProfile profile, final Duration duration) {
-        final long beganNs = run.nowNs();
-        final Scenario scenario = profile.scenario(seed, all.size(), duration.toNanos());
-        degrade(all, all, scenario.network());
-        for (final Step step : scenario.schedule().steps()) {
-            proceed(beganNs + step.atNs());
-            act(step.action());
-        }
-        proceed(beganNs + duration.toNanos());
-        return heal().start();
+        faults.inject(
+                profile, duration, run.userCode().filter(UserCode::hasThreads).isPresent());
+        return this;
     }
 
     // Passing of time.
@@ -352,6 +405,53 @@ public final class SimulatedCluster {
     public SimulatedCluster runFor(final Duration duration) {
         proceed(run.nowNs() + duration.toNanos());
         return this;
+    }
+
+    /** Runs the cluster until {@link #now} is this time, unless that has passed. A failure lists its faults so. */
+    public SimulatedCluster at(final Duration time) {
+        proceed(Math.max(run.nowNs(), time.toNanos()));
+        return this;
+    }
+
+    /**
+     * Runs the cluster until the user's code on this node has made so many further calls of locks, elections, maps,
+     * queues and topics, but no longer than {@code atMost}. The last call has returned, and the statement after it has
+     * not begun, so that a fault can fall between them.
+     */
+    public SimulatedCluster runToCall(final int node, final int calls, final Duration atMost) {
+        return up().contains(NodeId.of(node)) ? runToCall(run.processOf(NodeId.of(node)), calls, atMost) : this;
+    }
+
+    SimulatedCluster runToCall(final Owner process, final int calls, final Duration atMost) {
+        if (calls < 1) {
+            throw new IllegalArgumentException("calls is " + calls + ", must be at least 1");
+        }
+        userCode().aim(process, calls);
+        try {
+            return runFor(atMost);
+        } finally {
+            userCode().aim(null, 0);
+        }
+    }
+
+    /** The test method waits in a call of the JDK. */
+    private void block(final BooleanSupplier isWoken, final long timeoutNs) {
+        if (timeoutNs < 0) {
+            runUntil("a blocking call of the test method returns", isWoken, BLOCKED_MAX);
+        } else {
+            runAtMost(isWoken, Duration.ofNanos(timeoutNs));
+        }
+    }
+
+    private boolean runAtMost(final BooleanSupplier condition, final Duration atMost) {
+        final long untilNs = run.nowNs() + atMost.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (run.nowNs() >= untilNs) {
+                return false;
+            }
+            proceed(Math.min(untilNs, run.nowNs() + LOOK_NS));
+        }
+        return true;
     }
 
     /** Runs the cluster until the condition holds. Fails the test if that takes longer than {@code atMost}. */
@@ -365,12 +465,9 @@ public final class SimulatedCluster {
     }
 
     SimulatedCluster runUntil(final Supplier<String> what, final BooleanSupplier condition, final Duration atMost) {
-        final long untilNs = run.nowNs() + atMost.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (run.nowNs() >= untilNs) {
-                throw failure("waited " + seconds(atMost.toNanos()) + " until " + what.get(), null);
-            }
-            proceed(Math.min(untilNs, run.nowNs() + LOOK_NS));
+        if (!runAtMost(condition, atMost)) {
+            final String waits = run.userCode().map(UserCode::describeWaits).orElse("");
+            throw failure("waited " + seconds(atMost.toNanos()) + " until " + what.get() + waits, null);
         }
         return this;
     }
@@ -419,12 +516,18 @@ public final class SimulatedCluster {
      */
     public <T> T await(final CompletionStage<T> stage, final Duration atMost) {
         final CompletableFuture<T> future = stage.toCompletableFuture();
-        runUntil("a future is completed", future::isDone, atMost);
+        runUntil(() -> "a future is completed" + hintAtCrash(), future::isDone, atMost);
         try {
             return future.join();
         } catch (final CompletionException e) {
             throw failure("a future failed: " + e.getCause(), e.getCause());
         }
+    }
+
+    private String hintAtCrash() {
+        return applied.stream().anyMatch(step -> step.action() instanceof Action.Crash)
+                ? " (no future of a node is completed after its crash)"
+                : "";
     }
 
     /**
@@ -485,6 +588,94 @@ public final class SimulatedCluster {
         return this;
     }
 
+    /**
+     * Fails the test as soon as this condition does not hold. It is checked from now on, after each step of the user's
+     * code and at least in each millisecond in which anything happens. It must not block or change anything.
+     */
+    public SimulatedCluster always(final String what, final BooleanSupplier condition) {
+        userCode().conditions().always(what, condition);
+        return this;
+    }
+
+    /**
+     * Fails the test after its last seed if this condition has not held in any run. It is checked like that of
+     * {@link #always}. Use it to make sure that the seeds reach the situation that the test is about.
+     */
+    public SimulatedCluster sometimes(final String what, final BooleanSupplier condition) {
+        userCode().conditions().sometimes(what, condition);
+        return this;
+    }
+
+    /** From now on, an exception of this class does not fail the test when it ends an actor, thread or future. */
+    public SimulatedCluster tolerate(final Class<? extends Throwable> type) {
+        userCode().findings().tolerate(type);
+        return this;
+    }
+
+    /** The timeline so far: faults, rings, holders, and what the code on nodes and clients has logged or printed. */
+    public List<String> timeline() {
+        return userCode().log().lines().stream().map(RunLog.Line::toString).toList();
+    }
+
+    // Blocking code.
+
+    /**
+     * The node as blocking code sees it: what an {@code EmbeddedNode} is in production. If the test method blocks in
+     * one of its calls, the cluster runs meanwhile. Fails the test if the node is down.
+     */
+    public Coordinator coordinator(final int node) {
+        final TotemicNode totemic = totemic(node);
+        return coordinators.computeIfAbsent(NodeId.of(node), id -> run.within(id, () -> new NodeCoordinator(totemic)));
+    }
+
+    /**
+     * Starts a thread on the node. It runs when the cluster does, stops in a pause, and ends with the node without
+     * running its {@code finally} blocks. Fails the test if the node is down.
+     *
+     * @return completes when the code has returned
+     */
+    public CompletionStage<Done> startThread(final int node, final String name, final BlockingCode code) {
+        final Coordinator totemic = coordinator(node);
+        return startThread(run.processOf(NodeId.of(node)), totemic, name, code);
+    }
+
+    CompletionStage<Done> startThread(
+            final Owner process, final Coordinator totemic, final String name, final BlockingCode code) {
+        final CompletableFuture<Done> returned = new CompletableFuture<>();
+        userCode().startThread(process, name, () -> {
+            try {
+                code.run(totemic);
+            } catch (final Exception e) {
+                throw Reply.rethrown(e);
+            }
+            returned.complete(Done.getInstance());
+        });
+        return returned;
+    }
+
+    /** Starts a thread on each node that is up, and on every node that starts later, as an application's main does. */
+    public SimulatedCluster startThreadOnEach(final String name, final BlockingCode code) {
+        final Consumer<NodeId> start = node -> {
+            final var unused = startThread(node.value(), name, code);
+        };
+        onStarted.add(start);
+        up().forEach(start);
+        return this;
+    }
+
+    /**
+     * The id of the node whose code calls this.
+     *
+     * @throws IllegalStateException if the caller is the test method or a client
+     */
+    public int currentNode() {
+        final Owner process = userCode().owner();
+        if (process == null || process.node() == 0) {
+            throw new IllegalStateException("currentNode() is for code that runs on a node");
+        }
+        return process.node();
+    }
+
     // Actors of the test.
 
     /** The node as its actors see it. Fails the test if the node is down. */
@@ -515,7 +706,8 @@ public final class SimulatedCluster {
      */
     public <T> ServicePerNode<T> openOnEach(final Function<TotemicNode, T> create) {
         final ServicePerNode<T> services = new ServicePerNode<>(this);
-        final Consumer<NodeId> open = node -> services.opened(node, create.apply(run.totemic(node)));
+        final Consumer<NodeId> open =
+                node -> services.opened(node, run.within(node, () -> create.apply(run.totemic(node))));
         onStarted.add(open);
         up().forEach(open);
         return services;
@@ -592,6 +784,7 @@ public final class SimulatedCluster {
 
     /** Runs all checkers, and fails the test if they find a violation. */
     void check() {
+        run.finishUserCode();
         throwFailures();
         final List<String> violations = run.check();
         if (!violations.isEmpty()) {
@@ -599,19 +792,56 @@ public final class SimulatedCluster {
         }
     }
 
+    /** Fails the test if a thread would wait for ever. This lets the cluster run on, so it is the last check. */
+    void checkWaits() {
+        run.userCode()
+                .ifPresent(code -> code.checkWaits(isOver -> heal().start().runAtMost(isOver, LAST_WAIT)));
+        throwFailures();
+    }
+
     String hash() {
         return run.hash();
     }
 
+    InjectedFaults faults() {
+        return faults;
+    }
+
+    /** What the test has done to the nodes and their network. */
+    List<Step> applied() {
+        return applied;
+    }
+
+    /** When the cluster was last healed; negative if it never was. */
+    long healedAtNs() {
+        return healedAtNs;
+    }
+
+    /** Empty in a run without the agent. */
+    Optional<UserCode> anyUserCode() {
+        return run.userCode();
+    }
+
+    private UserCode userCode() {
+        return run.userCode()
+                .orElseThrow(() -> new IllegalStateException(
+                        "this method needs the Java agent of the test kit: run without -D" + Agent.PROPERTY + "=off"));
+    }
+
     private <T> ActorRef<T> spawn(
             final NodeId node, final String name, final Function<TotemicNode, Behavior<T>> behavior) {
-        return run.spawn(node, behavior.apply(run.totemic(node)), name);
+        return run.spawn(node, run.within(node, () -> behavior.apply(run.totemic(node))), name);
     }
 
     private void proceed(final long untilNs) {
+        if (run.userCode().filter(UserCode::isOnOtherThread).isPresent()) {
+            throw new IllegalStateException(
+                    "only the test method can run the cluster; code on a node or client sleeps or waits instead");
+        }
         try {
-            while (!clients.isIdle() && run.nowNs() < untilNs) {
-                clients.runDue(run.nowNs());
+            while (!clients.isIdle() && run.nowNs() < untilNs && !run.isHalted()) {
+                final Runnable ofClients = () -> clients.runDue(run.nowNs());
+                run.userCode().ifPresentOrElse(code -> code.step(ofClients), ofClients);
                 run.runUntil(Math.min(untilNs, run.nowNs() + LOOK_NS));
             }
             run.runUntil(untilNs);

@@ -5,6 +5,7 @@
 package io.totemic.simulation.kit;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.simulation.user.Owner;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,8 +14,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The wall clocks of a simulated cluster, by which the timers of queues are due. They run with virtual time, and a
- * node keeps its error through a restart.
+ * The wall clocks of a simulated cluster, which {@code Instant.now()} reads and by which the timers of queues are due.
+ * They run with virtual time, and a node keeps its error through a restart.
  */
 public final class WallClocks {
 
@@ -45,5 +46,12 @@ public final class WallClocks {
 
     InstantSource of(final NodeId node) {
         return () -> now().plus(errors.getOrDefault(node, Duration.ZERO));
+    }
+
+    /** The test and clients have the true time. */
+    Instant timeOf(final Owner process) {
+        return process == null || process.node() == 0
+                ? now()
+                : of(NodeId.of(process.node())).instant();
     }
 }

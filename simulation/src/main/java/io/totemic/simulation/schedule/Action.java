@@ -53,6 +53,9 @@ public sealed interface Action {
      */
     record Pause(NodeId node, long durationNs) implements Action {}
 
+    /** Only in tests of applications: the next action waits until so many calls of the node's code have returned. */
+    record AwaitCalls(NodeId node, int calls) implements Action {}
+
     /** A turn of the node's ring loop takes {@code factor} times as long; 1 is normal speed. */
     record Slow(NodeId node, int factor) implements Action {}
 

@@ -88,6 +88,8 @@ public final class ScenarioText {
             return "leave " + leave.node();
         } else if (action instanceof Action.Pause pause) {
             return "pause " + pause.node() + " " + seconds(pause.durationNs());
+        } else if (action instanceof Action.AwaitCalls await) {
+            return "await-calls " + await.node() + " " + await.calls();
         } else if (action instanceof Action.Slow slow) {
             return "slow " + slow.node() + " " + slow.factor();
         } else if (action instanceof Action.JumpClock jump) {

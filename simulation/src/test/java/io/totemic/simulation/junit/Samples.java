@@ -13,16 +13,17 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.simulation.check.MessageId;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.kit.SimulatedCluster;
-import java.nio.charset.StandardCharsets;
+import io.totemic.simulation.schedule.FaultProfile;
+import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests that {@link SimulatedTestExtensionTest} runs. The build does not run them by themselves, since the class is not
@@ -34,9 +35,16 @@ final class Samples {
 
     static final List<String> RUNS = new ArrayList<>();
 
+    @TempDir
+    Path folder;
+
+    private final List<NodeId> started = new ArrayList<>();
+    private boolean isSetUp;
+
     @BeforeEach
     void begin(final SimulatedCluster cluster) {
         RUNS.add("begins " + cluster.seed());
+        isSetUp = true;
     }
 
     @SimulatedTest(nodes = 2, seeds = 3, from = 5)
@@ -55,7 +63,8 @@ final class Samples {
     @SimulatedTest(nodes = 1, seeds = 2)
     void drawsLots(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
-        final byte[] lots = UUID.randomUUID().toString().getBytes(StandardCharsets.UTF_8);
+        final byte[] lots = new byte[16];
+        new SecureRandom().nextBytes(lots);
         cluster.await(
                 cluster.totemic(1)
                         .joinBytes("lots", cluster.probe(MemberEvent.class).ref())
@@ -82,22 +91,15 @@ final class Samples {
     }
 
     @SimulatedTest(nodes = 1, seeds = 2)
-    void hasAThread(final SimulatedCluster cluster) {
+    void hasAThread(final SimulatedCluster cluster) throws InterruptedException {
         cluster.start().awaitOneRing();
         final ActorRef<String> victim = cluster.<String>spawn(1, "victim", node -> Behaviors.ignore());
         cluster.runFor(SECOND);
-        cluster.<String>spawn(1, "home", node -> home(victim)).tell("open");
+        final Thread intruder = new Thread(() -> victim.tell("surprise"), "intruder");
+        intruder.setUncaughtExceptionHandler((thread, thrown) -> RUNS.add(thrown.toString()));
+        intruder.start();
+        intruder.join();
         cluster.runFor(SECOND);
-    }
-
-    private static Behavior<String> home(final ActorRef<String> victim) {
-        return Behaviors.receiveMessage(message -> {
-            final Thread intruder = new Thread(() -> victim.tell("surprise"), "intruder");
-            intruder.setUncaughtExceptionHandler((thread, thrown) -> RUNS.add(thrown.toString()));
-            intruder.start();
-            intruder.join();
-            return Behaviors.same();
-        });
     }
 
     @SimulatedTest(nodes = 1, seeds = 2)
@@ -139,5 +141,19 @@ final class Samples {
     @SimulatedTest(nodes = 1, totem = "token 500")
     void isBadlySet(final SimulatedCluster cluster) {
         cluster.start();
+    }
+
+    @SimulatedTest(nodes = 2, seeds = 2)
+    void failsAfterARestart(final SimulatedCluster cluster) {
+        cluster.start().openOnEach(node -> started.add(node.self()));
+        cluster.injectFaults(FaultProfile.CRASHES, SECOND.multipliedBy(3));
+        assertThat(isSetUp && folder != null && started.size() > 2)
+                .as("has restarted")
+                .isFalse();
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 2)
+    void neverGetsThere(final SimulatedCluster cluster) {
+        cluster.sometimes("a node is up", () -> !cluster.up().isEmpty()).runFor(SECOND);
     }
 }

@@ -74,12 +74,29 @@ final class SimulatedTestExtensionTest {
         final Events events = run("drawsLots");
 
         events.assertStatistics(stats -> stats.started(2).succeeded(1).failed(1));
-        assertFailedWith(events, text -> text.contains("seed 1 was run twice") && text.contains("UUID.randomUUID"));
+        assertFailedWith(events, text -> text.contains("seed 1 was run twice") && text.contains("SecureRandom"));
     }
 
     @Test
     void shouldOfferRandomnessThatIsOfTheSeed() {
         run("drawsLotsOfTheSeed").assertStatistics(stats -> stats.started(3).succeeded(3));
+    }
+
+    @Test
+    void shouldShrinkTheFaultsOnNewInstancesThatAreSetUp() {
+        final Events events = run("failsAfterARestart");
+
+        events.assertStatistics(stats -> stats.started(1).failed(1));
+        assertFailedWith(
+                events, text -> text.contains("with 1 of its") && text.contains("Samples.failsAfterARestart-seed"));
+    }
+
+    @Test
+    void shouldFailTheLastSeedIfNoneHasReachedASituation() {
+        final Events events = run("neverGetsThere");
+
+        events.assertStatistics(stats -> stats.started(3).failed(1));
+        assertFailedWith(events, text -> text.contains("no seed has reached \"a node is up\""));
     }
 
     @Test

@@ -157,6 +157,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
                 machine.apply(state, settings.commands().decode(entry.command()), entry.sender(), place);
         state = applied.state();
         store(entry);
+        report.onState(effect.isCertain() ? version : null, state);
         // The others may give the place of an uncertain command to another one. A durable state waits for the disks
         // anyway.
         if (effect.isCertain() || clients.isDurable()) {
@@ -198,6 +199,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         checkpoint = null;
         state = LogReplay.after(entry, state, version, machine, settings.commands());
         store(entry);
+        report.onState(version, state);
         clients.onApplied(state, entry.version(), 0, null, 0);
     }
 

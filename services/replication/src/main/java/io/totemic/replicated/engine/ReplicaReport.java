@@ -20,6 +20,7 @@ import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Shortage;
 import io.totemic.replicated.engine.core.Standing;
+import io.totemic.replicated.engine.core.Version;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -206,6 +207,10 @@ final class ReplicaReport {
         } else {
             REPLICA.info("{}: leaving in {} ms at most, {}", group, limit.toMillis(), missing);
         }
+    }
+
+    void onState(final Version version, final Object state) {
+        resources.registration().onState(version, state);
     }
 
     /** These nodes hold the state, which is set to so many replicas, or 0. */

@@ -148,7 +148,9 @@ final class PrimaryRingTest {
         final String options = "quorum.expected_votes = 1";
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
-            cluster.crash(1, 2).start(1).runFor(A_WHILE);
+            cluster.crash(1, 2);
+            instances.clear();
+            cluster.start(1).runFor(A_WHILE);
             expectOnlyQuorate(1);
             NodeServices.of(cluster.totemic(1))
                     .reconfigure(config(options + ", nodelist.node = [{ nodeid = 1, ring0_addr = \"127.0.0.1\" }]"));

@@ -22,15 +22,37 @@ import java.util.TreeSet;
  * @param healedNs when everything was healed; negative if it never was
  * @param violations the violations that the checkers found
  * @param replayCommand command that runs it again; empty if there is none
+ * @param remarks what an application has held and printed, in ascending order
  */
 public record Story(
-        String title, Trace trace, List<Step> steps, long healedNs, List<String> violations, String replayCommand) {
+        String title,
+        Trace trace,
+        List<Step> steps,
+        long healedNs,
+        List<String> violations,
+        String replayCommand,
+        List<Remark> remarks) {
+
+    /** A few words beside the line of a node. */
+    public record Remark(long atNs, NodeId node, String text) {}
 
     private static final long SECOND_NS = 1_000_000_000L;
 
     public Story {
         steps = List.copyOf(steps);
         violations = List.copyOf(violations);
+        remarks = List.copyOf(remarks);
+    }
+
+    /** A story without an application. */
+    public Story(
+            final String title,
+            final Trace trace,
+            final List<Step> steps,
+            final long healedNs,
+            final List<String> violations,
+            final String replayCommand) {
+        this(title, trace, steps, healedNs, violations, replayCommand, List.of());
     }
 
     /** The story of a simulated run, which {@code replayCommand} runs again. */

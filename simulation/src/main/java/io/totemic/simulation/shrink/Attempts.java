@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation.shrink;
 
-import io.totemic.simulation.SimulationResult;
 import io.totemic.simulation.schedule.Scenario;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +16,7 @@ final class Attempts {
     /** Each removal changes all later draws, so a failure may need another seed to show again. */
     private static final long[] OTHER_SEEDS = {1, 2};
 
-    private final Function<Scenario, SimulationResult> run;
+    private final Function<Scenario, List<String>> run;
     private final int runsMax;
     private final String checker;
     private final Set<Scenario> tried = new HashSet<>();
@@ -30,13 +29,13 @@ final class Attempts {
      *
      * @throws IllegalArgumentException if {@code failing} does not fail
      */
-    Attempts(final Function<Scenario, SimulationResult> run, final int runsMax, final Scenario failing) {
+    Attempts(final Function<Scenario, List<String>> run, final int runsMax, final Scenario failing) {
         this.run = run;
         this.runsMax = runsMax;
         best = failing;
         tried.add(failing);
         runs = 1;
-        violations = run.apply(failing).violations();
+        violations = run.apply(failing);
         if (violations.isEmpty()) {
             throw new IllegalArgumentException("the scenario of seed " + failing.seed() + " does not fail");
         }
@@ -82,12 +81,13 @@ final class Attempts {
         return false;
     }
 
-    private boolean isKeptAsIs(final Scenario candidate) {
+    /** The same with only the seed of {@code candidate}. */
+    boolean isKeptAsIs(final Scenario candidate) {
         if (isOver() || !tried.add(candidate)) {
             return false;
         }
         runs++;
-        final List<String> found = run.apply(candidate).violations();
+        final List<String> found = run.apply(candidate);
         if (found.stream().noneMatch(violation -> checkerOf(violation).equals(checker))) {
             return false;
         }

@@ -70,6 +70,11 @@ final class NodeColumn {
             labelBegin(process);
             labelConfigurations(process);
         }
+        for (final Story.Remark remark : page.story().remarks()) {
+            if (remark.node().equals(node) && page.shows(remark.atNs())) {
+                label(page.y(remark.atNs()), List.of(remark.text()), "remark", Page.LINE);
+            }
+        }
         for (final Trace.ProcessId process : processes()) {
             labelGathers(process);
         }

@@ -74,6 +74,7 @@ public final class SpaceTimeDiagram {
             .ring { font-weight: bold }
             .process { fill: #777; font-weight: bold }
             .detail { font-size: 10px; fill: #555 }
+            .remark { fill: #0b4f9e }
             .gather-reason { font-size: 10px; fill: #a06a00 }
             .fault { stroke: #d02020; stroke-width: 0.8; stroke-dasharray: 5 3 }
             .mend { stroke: #3a8a4a; stroke-width: 0.8; stroke-dasharray: 5 3 }
@@ -272,6 +273,7 @@ public final class SpaceTimeDiagram {
             moments.add(life.fromNs());
             moments.add(life.toNs());
         }
+        story.remarks().forEach(remark -> moments.add(remark.atNs()));
         return moments;
     }
 

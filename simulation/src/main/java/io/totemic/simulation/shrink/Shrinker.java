@@ -46,7 +46,7 @@ public final class Shrinker {
      * @throws IllegalArgumentException if {@code failing} does not fail
      */
     public Shrunk shrink(final Scenario failing) {
-        final Attempts attempts = new Attempts(run, runsMax, failing);
+        final Attempts attempts = new Attempts(run.andThen(SimulationResult::violations), runsMax, failing);
         Scenario before;
         do {
             before = attempts.best();

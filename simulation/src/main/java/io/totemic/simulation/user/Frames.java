@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.simulation.user;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Tells by the names of classes whose code is on a stack. */
+final class Frames {
+
+    private static final int SHOWN = 14;
+    private static final List<String> OF_LANGUAGE = List.of("java.", "jdk.", "sun.", "scala.", "kotlin.");
+    private static final List<String> OF_KIT = List.of("io.totemic.simulation.user.", "io.totemic.simulation.seams.");
+
+    private Frames() {}
+
+    static boolean isLanguage(final String name) {
+        return isInOneOf(OF_LANGUAGE, name);
+    }
+
+    static boolean isKit(final String name) {
+        return isInOneOf(OF_KIT, name);
+    }
+
+    static boolean isTotemic(final String name) {
+        return name.startsWith("io.totemic.") && !name.startsWith("io.totemic.examples.");
+    }
+
+    /** The user's libraries count as the user's code. */
+    static boolean isUser(final String name) {
+        return !isLanguage(name) && !isTotemic(name) && !name.startsWith("org.apache.pekko.");
+    }
+
+    static boolean isInOneOf(final List<String> prefixes, final String name) {
+        return prefixes.stream().anyMatch(name::startsWith);
+    }
+
+    /** The classes on the stack of an exception, from the top down to where the kit has called them. */
+    static Stream<String> classesOf(final Throwable thrown) {
+        return Arrays.stream(thrown.getStackTrace())
+                .map(StackTraceElement::getClassName)
+                .dropWhile(Frames::isKit)
+                .takeWhile(name -> !isKit(name));
+    }
+
+    /** The same for the stack of the calling thread. */
+    static List<String> callers() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .dropWhile(Frames::isKit)
+                .takeWhile(name -> !isKit(name))
+                .toList());
+    }
+
+    static boolean isThrownByUser(final Throwable thrown) {
+        return classesOf(thrown)
+                .filter(name -> !isLanguage(name))
+                .findFirst()
+                .filter(Frames::isUser)
+                .isPresent();
+    }
+
+    /** Whether the calling thread is in a method of this name. */
+    static boolean isIn(final String method) {
+        return StackWalker.getInstance()
+                .walk(frames -> frames.takeWhile(frame -> !frame.getMethodName().equals("within"))
+                        .anyMatch(frame -> frame.getMethodName().equals(method)));
+    }
+
+    /** What a class creates while it is initialised belongs to the JVM, and outlives the run. */
+    static boolean isInitialising() {
+        return isIn("<clinit>");
+    }
+
+    /** Whether the method of Totemic that has called a seam returns to the user's code. */
+    static boolean isReturningToUser() {
+        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                .dropWhile(Frames::isKit)
+                .skip(1)
+                .filter(name -> !isLanguage(name))
+                .findFirst()
+                .filter(Frames::isUser)
+                .isPresent());
+    }
+
+    /** The stack of a thread, without the kit's own part of a wait. */
+    static List<StackTraceElement> stackOf(final Thread thread) {
+        final List<StackTraceElement> all = List.of(thread.getStackTrace());
+        int top = 0;
+        for (int i = 0; i < all.size() && top == 0; i++) {
+            if (all.get(i).getClassName().startsWith("io.totemic.simulation.seams.")) {
+                top = i;
+            }
+        }
+        return all.stream()
+                .skip(top)
+                .dropWhile(frame -> isKit(frame.getClassName()))
+                .takeWhile(frame -> !isKit(frame.getClassName()))
+                .toList();
+    }
+
+    /** One line for each frame, each after a line feed. Of a run of library frames, only the outermost is shown. */
+    static String show(final Thread thread) {
+        final List<StackTraceElement> stack = stackOf(thread);
+        return IntStream.range(0, stack.size())
+                .filter(i -> isUser(stack.get(i).getClassName())
+                        || (i + 1 < stack.size() && isUser(stack.get(i + 1).getClassName()))
+                        || i == 0)
+                .limit(SHOWN)
+                .mapToObj(i -> "\n    at " + stack.get(i))
+                .collect(Collectors.joining());
+    }
+}
