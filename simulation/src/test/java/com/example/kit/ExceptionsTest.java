@@ -139,6 +139,23 @@ final class ExceptionsTest {
     }
 
     @Test
+    void shouldPassAHandlerWhoseExceptionCannotDescribeItself() {
+        passes(inThread(totemic -> {
+            totemic.queue("jobs", String.class).consume(1, job -> {
+                throw new IOException() {
+                    private static final long serialVersionUID = 1L;
+
+                    @Override
+                    public String getMessage() {
+                        throw new UnsupportedOperationException();
+                    }
+                };
+            });
+            totemic.queue("jobs", String.class).putAndWait("retried");
+        }));
+    }
+
+    @Test
     void shouldFailForAnAssertionThatIsCaught() {
         for (final Consumer<SimulatedCluster> test : List.of(
                 inThread(totemic -> {
