@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,13 +13,14 @@ import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
 
 /** Names the JVM flags that a node needs, or should have. */
-final class JvmFlags {
+@InternalApi
+public final class JvmFlags {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     private JvmFlags() {}
 
     /** Throws {@code IllegalStateException} where Aeron's buffers would fail with a bare {@code IllegalAccessError}. */
-    static void check() {
+    public static void check() {
         if (!Object.class.getModule().isExported("jdk.internal.misc", DirectBuffer.class.getModule())) {
             throw new IllegalStateException("Totemic needs the JVM flag"
                     + " --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED. Put it on the command line"

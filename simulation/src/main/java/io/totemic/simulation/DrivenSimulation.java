@@ -5,7 +5,9 @@
 package io.totemic.simulation;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.node.JvmFlags;
 import io.totemic.simulation.agent.Agent;
+import io.totemic.simulation.user.UserCode;
 
 /**
  * Begins runs that a test drives step by step, one after another. This object and its runs may be used only by the
@@ -29,6 +31,7 @@ public final class DrivenSimulation implements AutoCloseable {
 
     /** For tests with any code. Each run has an actor system of its own. */
     public static DrivenSimulation forUsers() {
+        JvmFlags.check();
         return new DrivenSimulation(Agent.install());
     }
 
@@ -40,6 +43,13 @@ public final class DrivenSimulation implements AutoCloseable {
         }
         current = new DrivenRun(system, seed, settings, hasAgent);
         return current;
+    }
+
+    /** Ends the threads of the current run, whose {@code finally} blocks must not disturb the next one. */
+    public void endThreads() {
+        if (current != null) {
+            current.userCode().ifPresent(UserCode::close);
+        }
     }
 
     private boolean endCurrent() {

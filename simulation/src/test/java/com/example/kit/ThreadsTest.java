@@ -42,12 +42,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -130,8 +132,7 @@ final class ThreadsTest {
 
     @SimulatedTest(seeds = 2)
     void shouldLetTheTestMethodBlock(final SimulatedCluster cluster) {
-        cluster.start().all().forEach(node -> cluster.coordinator(node.value()));
-        final FencedLock lock = cluster.coordinator(3).lock("report");
+        final FencedLock lock = cluster.start().coordinator(3).lock("report");
         lock.lock();
         cluster.partition(nodes(1, 2), nodes(3));
         cluster.coordinator(1).lock("report").lock();
@@ -272,6 +273,17 @@ final class ThreadsTest {
                         "the test waits to enter a synchronized block",
                         "in which thread holder on node 1 waits",
                         "ReentrantLock");
+    }
+
+    @Test
+    void shouldRefuseTheCommonPoolEvenIfItsThreadsAreRunning() {
+        assertThat(IntStream.range(0, 100).parallel().sum()).isPositive();
+
+        assertThat(failureOfThread(totemic -> IntStream.range(0, 100).parallel().forEach(number -> {})))
+                .contains("uses a parallel stream", "ThreadsTest.java");
+        assertThat(failureOfThread(
+                        totemic -> ForkJoinPool.commonPool().submit(() -> 1).get()))
+                .contains("or a ForkJoinPool");
     }
 
     @Test

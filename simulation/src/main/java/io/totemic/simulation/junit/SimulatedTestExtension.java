@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -88,7 +89,7 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
     }
 
     private static final class SeedInvocation
-            implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor {
+            implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor, AfterEachCallback {
         private final Runs runs;
         private final long seed;
         private final boolean isAgain;
@@ -172,6 +173,11 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
             if (runs.left == 0) {
                 runs.series.requireReached();
             }
+        }
+
+        @Override
+        public void afterEach(final ExtensionContext context) {
+            runs.series.endRun();
         }
 
         private SeedRun run() {

@@ -15,8 +15,10 @@ import io.totemic.simulation.schedule.Step;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The calls of {@code injectFaults} in one run: draws their faults or replays given ones, and remembers them. */
@@ -56,6 +58,7 @@ final class InjectedFaults {
 
     private final SimulatedCluster cluster;
     private final List<Injection> injections = new ArrayList<>();
+    private final Set<NodeId> withLostDisks = new HashSet<>();
     private List<Scenario> given = List.of();
 
     InjectedFaults(final SimulatedCluster cluster) {
@@ -97,11 +100,30 @@ final class InjectedFaults {
     private Scenario draw(final FaultProfile profile, final Duration duration, final boolean hasThreads) {
         final long seed = cluster.seed() + injections.size() * NEXT_CALL;
         final Scenario drawn = profile.scenario(seed, cluster.all().size(), duration.toNanos());
+        final List<Step> steps = new ArrayList<>(drawn.schedule().steps());
         // Users have members of their own.
-        final Scenario used = drawn.with(new Schedule(drawn.schedule().steps().stream()
-                .filter(step -> !step.action().isOfMember())
-                .toList()));
-        return hasThreads ? aimed(used, new SplittableRandom(seed)) : used;
+        steps.removeIf(step -> step.action().isOfMember());
+        if (!hasThreads) {
+            return drawn.with(new Schedule(steps));
+        }
+        steps.removeIf(step -> !concernsApplications(step.action()));
+        return aimed(drawn.with(new Schedule(steps)), new SplittableRandom(seed));
+    }
+
+    /**
+     * An application makes its own traffic, and runs on one build. Totemic keeps its promises only while a majority
+     * keeps its disks.
+     */
+    private boolean concernsApplications(final Action action) {
+        if (action instanceof Action.LoseDisk lose) {
+            if (withLostDisks.size() < (cluster.all().size() - 1) / 2) {
+                withLostDisks.add(lose.node());
+            }
+            return withLostDisks.contains(lose.node());
+        }
+        return !(action instanceof Action.Send
+                || action instanceof Action.LeaveGroup
+                || action instanceof Action.Build);
     }
 
     /** Code takes no virtual time between two calls, so a fault at a random time would never fall there. */

@@ -66,6 +66,11 @@ public final class SeedSeries implements AutoCloseable {
         }
     }
 
+    /** Called when nothing uses the cluster of the current run any more. */
+    public void endRun() {
+        simulation.endThreads();
+    }
+
     /**
      * Called when all seeds have passed. A single seed that is replayed need not reach everything.
      *

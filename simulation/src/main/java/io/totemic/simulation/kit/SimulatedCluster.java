@@ -10,7 +10,6 @@ import io.totemic.async.Reply;
 import io.totemic.client.Coordinator;
 import io.totemic.client.wire.Limits;
 import io.totemic.config.SystemConfig;
-import io.totemic.embedded.NodeCoordinator;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -33,10 +32,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -85,7 +82,7 @@ public final class SimulatedCluster {
     private final WallClocks wallClocks = new WallClocks(this);
 
     private final InjectedFaults faults = new InjectedFaults(this);
-    private final Map<NodeId, Coordinator> coordinators = new TreeMap<>();
+    private final Coordinators coordinators;
     private final List<Step> applied = new ArrayList<>();
 
     private long pausedUntilNs;
@@ -94,11 +91,12 @@ public final class SimulatedCluster {
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
+        coordinators = new Coordinators(run);
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
         onStarted.add(clients::onStarted);
-        onStarted.add(coordinators::remove);
+        onStarted.add(coordinators::onStarted);
         run.userCode().ifPresent(code -> code.connect(wallClocks::timeOf, this::block));
         run.onStarted(node -> List.copyOf(onStarted).forEach(action -> action.accept(node)));
     }
@@ -389,8 +387,9 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs the cluster for this duration under faults drawn from the seed, with traffic in a group of the simulation;
-     * then heals it and starts all nodes. Each call draws other faults. Settings that the profile would change in
+     * Runs the cluster for this duration under faults drawn from the seed, then heals it and starts all nodes.
+     * Unless the test has started threads, there is traffic in a group of the simulation.
+     * Each call draws other faults. Settings that the profile would change in
      * corosync.conf are left alone.
      */
     public SimulatedCluster injectFaults(final FaultProfile profile, final Duration duration) {
@@ -624,8 +623,8 @@ public final class SimulatedCluster {
      * one of its calls, the cluster runs meanwhile. Fails the test if the node is down.
      */
     public Coordinator coordinator(final int node) {
-        final TotemicNode totemic = totemic(node);
-        return coordinators.computeIfAbsent(NodeId.of(node), id -> run.within(id, () -> new NodeCoordinator(totemic)));
+        requireUp(node);
+        return coordinators.of(NodeId.of(node), up());
     }
 
     /**
@@ -724,6 +723,7 @@ public final class SimulatedCluster {
     /** The same for keepers with this {@code totemic.client_lease}. */
     public SimulatedCluster keepOn(final Duration clientLease, final int... nodes) {
         nodes(nodes).forEach(node -> run.setClientLease(node, Math.toIntExact(clientLease.toMillis())));
+        nodes(nodes).forEach(coordinators::onKeeper);
         final Consumer<NodeId> keep = node -> {
             if (nodes(nodes).contains(node)) {
                 clients.startKeeper(node);

@@ -5,6 +5,8 @@
 package io.totemic.simulation.user;
 
 import java.util.IdentityHashMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 
 /** Decides which threads and pools that the user's code starts are simulated, and refuses the others by name. */
 final class Pools {
@@ -32,6 +34,10 @@ final class Pools {
         final Strand user = strands.current();
         ofLastPool = owners.get(pool);
         if (ofLastPool == null && user.context.owner() != null && !Frames.isInitialising()) {
+            if (pool instanceof ForkJoinTask || pool instanceof ForkJoinPool) {
+                throw findings.refuse(user + " uses a parallel stream or a ForkJoinPool, which the kit cannot simulate."
+                        + " Use a sequential stream, or a ThreadPoolExecutor");
+            }
             throw findings.refuse(user + " uses a thread pool that is static, or that the test has created. Such a"
                     + " pool would not stop with a node. Create the pool in code that runs on the node");
         }

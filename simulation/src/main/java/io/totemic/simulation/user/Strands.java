@@ -98,6 +98,8 @@ final class Strands {
     /** Takes over a thread that is about to start. */
     void adopt(final Context context, final Thread thread) {
         final Strand strand = register(new Strand(Strand.Kind.ADOPTED, "thread " + thread.getName(), context), thread);
+        // One that refuses to end must not keep the JVM alive.
+        thread.setDaemon(true);
         if (thread.getUncaughtExceptionHandler() == thread.getThreadGroup()) {
             thread.setUncaughtExceptionHandler((same, thrown) -> onThrown(strand, thrown));
         }
@@ -164,7 +166,7 @@ final class Strands {
     /** A thread ends. */
     void onExit() {
         final Strand self = of(Thread.currentThread());
-        if (self != null && !self.isLost) {
+        if (self != null && self != driver && !self.isLost) {
             self.isOver = true;
             all.remove(self);
             joiners.getOrDefault(self, List.of()).forEach(this::wake);

@@ -230,6 +230,10 @@ public final class UserCode implements AutoCloseable {
     }
 
     private void afterStep() {
+        // A step inside another one, as in the start of a node, sees the cluster half changed.
+        if (!isInTestMethod()) {
+            return;
+        }
         if (!conditions.isEmpty() && (lastOfUser != null || loop.nowNs() - checkedAtNs >= CHECK_NS)) {
             checkConditions();
         }

@@ -21,6 +21,7 @@ final class Hooks {
     private static final String RANDOM = "java/util/Random";
     private static final String PARKING = "java/util/concurrent/locks/LockSupport";
     private static final String POOL = "java/util/concurrent/ThreadPoolExecutor";
+    private static final String FORK_JOIN = "java/util/concurrent/ForkJoinPool";
     private static final String TASK = "java/util/concurrent/FutureTask";
     private static final String FUTURE = "java/util/concurrent/CompletableFuture";
     private static final String PROMISE = "scala/concurrent/impl/Promise$DefaultPromise";
@@ -53,7 +54,11 @@ final class Hooks {
                     entry(POOL, "execute(", "poolUsed", 0),
                     entry(POOL, "addWorker(", "poolUsed", 0),
                     entry("java/util/concurrent/ScheduledThreadPoolExecutor", "delayedExecute(", "poolUsed", 0),
-                    entry("java/util/concurrent/ForkJoinPool", "execute(Ljava/lang/Runnable;", "execute", 1),
+                    entry(FORK_JOIN, "execute(Ljava/lang/Runnable;", "execute", 1),
+                    entry(FORK_JOIN, "execute(Ljava/util/concurrent/ForkJoinTask;", "poolUsed", 0),
+                    entry(FORK_JOIN, "submit(", "poolUsed", 0),
+                    entry(FORK_JOIN, "invoke", "poolUsed", 0),
+                    entry("java/util/concurrent/ForkJoinTask", "fork(", "poolUsed", 0),
                     entry(FUTURE + "$ThreadPerTaskExecutor", "execute(", "execute", 1),
                     entry(FUTURE, "orTimeout(", "orTimeout", 0, 1, 3),
                     entry(FUTURE, "completeOnTimeout(", "completeOnTimeout", 0, 1, 2, 4),
