@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.totemic.lock.Election;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -97,6 +98,7 @@ final class ExplanationTest {
 
     @Test
     @Tag("full")
+    @Tag("virtual")
     void shouldNameTheFewestFaultsAsCallsThatFailToo(@TempDir final Path folder) throws Exception {
         final String message = catchThrowable(
                         () -> Seeds.ofNodes(3).check(cluster -> payCarelessly(cluster, ExplanationTest::injectFaults)))
@@ -125,10 +127,11 @@ final class ExplanationTest {
 
     @Test
     @Tag("full")
+    @Tag("virtual")
     void shouldWriteEveryFaultOfAProfileAsACall(@TempDir final Path folder) throws Exception {
         final List<String> timelines = new ArrayList<>();
         final Consumer<Consumer<SimulatedCluster>> run = faults -> timelines.add(find(
-                catchThrowable(() -> Seeds.ofNodes(3).from(4).count(1).check(cluster -> {
+                catchThrowable(() -> Seeds.ofNodes(3).from(3).count(1).check(cluster -> {
                             cluster.start().startThreadOnEach("main", totemic -> totemic.election("billing"));
                             faults.accept(cluster);
                             throw new IllegalStateException("over");
@@ -151,6 +154,33 @@ final class ExplanationTest {
                 .endsWith(drawn.substring(drawn.indexOf("Times are virtual")));
     }
 
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldKeepANodeAwayUntilAnotherOneLeads() {
+        final String message = catchThrowable(
+                        () -> Seeds.ofNodes(3).from(2).count(1).check(cluster -> {
+                            final int[] lastToAct = {0};
+                            cluster.start().startThreadOnEach("main", totemic -> {
+                                final Election election = totemic.election("billing");
+                                while (true) {
+                                    final int before = lastToAct[0];
+                                    if (election.isLeader()) {
+                                        assertThat(lastToAct[0])
+                                                .as("the leader")
+                                                .isEqualTo(before);
+                                        lastToAct[0] = cluster.currentNode();
+                                    }
+                                    Thread.sleep(50);
+                                }
+                            });
+                            cluster.injectFaults(FaultProfile.PAUSES, ofSeconds(30));
+                        }))
+                .getMessage();
+
+        assertThat(message).contains("with 1 of its", ".runToCall(", "The files show that run. It fails after");
+    }
+
     @SimulatedTest(seeds = 3)
     void shouldPassTheStoryWithItsFix(final SimulatedCluster cluster) {
         final Payouts.Bank bank = new Payouts.Bank();
@@ -165,7 +195,7 @@ final class ExplanationTest {
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
         try {
             passes(cluster -> {
-                onNode(cluster, context -> context.getLog().warn("quorate: false"));
+                onNode(cluster, context -> System.err.println("quorate: false"));
                 cluster.runFor(ofSeconds(1));
                 System.out.print("of the test;");
                 assertThat(cluster.timeline())

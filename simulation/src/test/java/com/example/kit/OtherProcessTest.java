@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What needs a JVM of its own: the application's configuration, and the same trace in each process. */
 @Tag("full")
+@Tag("virtual")
 final class OtherProcessTest {
 
     private static final String APPLICATION = """

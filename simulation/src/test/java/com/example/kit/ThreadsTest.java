@@ -153,6 +153,8 @@ final class ThreadsTest {
         cluster.runToCall(1, 2, ofSeconds(1)).crash(1).runFor(ofSeconds(1));
 
         assertThat(answers).containsExactly(true);
+        assertThat(cluster.timeline())
+                .anyMatch(line -> line.contains("has just returned from isLeader, called at ThreadsTest.java:"));
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)

@@ -9,6 +9,7 @@ import io.totemic.simulation.DrivenSimulation;
 import io.totemic.simulation.schedule.Scenario;
 import io.totemic.simulation.shrink.FaultShrinker;
 import io.totemic.simulation.shrink.Shrunk;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,7 +23,12 @@ final class Explanation {
     static final String PROPERTY = "totemic.shrink";
 
     private static final int RUNS = 150;
+
+    /** In real time, and only if the property is not set. */
+    private static final Duration SHRINKING_MAX = Duration.ofMinutes(1);
+
     private static final int STATEMENTS_SHOWN = 25;
+    private static final int LINES_SHOWN = 6;
 
     private record Failed(SeedRun run, Throwable thrown) {}
 
@@ -30,6 +36,7 @@ final class Explanation {
     private final ClusterSettings settings;
     private final SeedSeries.Repetition repetition;
     private Failed smallest;
+    private boolean isOutOfTime;
 
     Explanation(final String test, final ClusterSettings settings, final SeedSeries.Repetition repetition) {
         this.test = test;
@@ -43,7 +50,11 @@ final class Explanation {
                 run.cluster().anyUserCode().orElseThrow().findings().isReplayable();
         final int runs = Integer.getInteger(PROPERTY, RUNS);
         final String faults = scenarios().isEmpty() || runs <= 0 || !isReplayable ? "" : shrink(runs);
-        return faults + new FailureFiles(test, smallest.run.cluster(), smallest.run.failure(smallest.thrown)).write();
+        return faults + files().write();
+    }
+
+    private FailureFiles files() {
+        return new FailureFiles(test, smallest.run.cluster(), smallest.run.failure(smallest.thrown));
     }
 
     private List<Scenario> scenarios() {
@@ -61,9 +72,11 @@ final class Explanation {
     private String shrink(final int runs) {
         final int drawn = faults();
         final String kind = kindOf(smallest.thrown);
+        System.out.println(test + ": seed " + smallest.run.cluster().seed() + " has failed; trying fewer faults");
+        final long beganNs = System.nanoTime();
         int runsLeft = runs;
         for (int call = scenarios().size() - 1;
-                call >= 0 && runsLeft > 0;
+                call >= 0 && runsLeft > 0 && !isOutOfTime;
                 call = Math.min(call, scenarios().size()) - 1) {
             final List<Scenario> others = scenarios();
             final int shrunkCall = call;
@@ -73,11 +86,16 @@ final class Explanation {
                 final Shrunk shrunk = FaultShrinker.shrink(
                         failing,
                         candidate -> {
+                            if (isOutOfTime) {
+                                return List.of();
+                            }
                             final List<Scenario> all = new ArrayList<>(others);
                             all.set(shrunkCall, candidate);
                             final Optional<Failed> failed = repeat(candidate.seed(), all)
                                     .filter(other -> kindOf(other.thrown).equals(kind));
                             failed.ifPresent(same -> smallest = same);
+                            isOutOfTime = System.getProperty(PROPERTY) == null
+                                    && System.nanoTime() - beganNs > SHRINKING_MAX.toNanos();
                             return failed.isPresent() ? List.of("the same:") : List.of();
                         },
                         runsLeft);
@@ -87,7 +105,7 @@ final class Explanation {
                         + " repeated. Does it keep state from one run to the next?\n";
             }
         }
-        return describe(drawn, runsLeft > 0);
+        return describe(drawn, runsLeft > 0 && !isOutOfTime);
     }
 
     private Optional<Failed> repeat(final long seed, final List<Scenario> scenarios) {
@@ -136,11 +154,9 @@ final class Explanation {
                 .append(" of its ")
                 .append(drawn)
                 .append(" faults");
-        text.append(
-                isMinimal
-                        ? ""
-                        : " (a higher -D" + PROPERTY + " than " + Integer.getInteger(PROPERTY, RUNS)
-                                + " may find fewer)");
+        if (!isMinimal) {
+            text.append(" (-D" + PROPERTY + "=" + 2 * Integer.getInteger(PROPERTY, RUNS) + " may find fewer)");
+        }
         text.append(".\n");
         final List<InjectedFaults.Injection> injections = cluster.faults().injections();
         for (int call = 0; call < injections.size(); call++) {
@@ -154,6 +170,10 @@ final class Explanation {
                     .collect(Collectors.joining()));
             text.append(statements.size() > STATEMENTS_SHOWN ? "    // The timeline's file has the rest.\n" : "");
         }
+        text.append("The files show that run. It fails after ")
+                .append(SimulatedCluster.seconds(cluster.now().toNanos()))
+                .append(":\n");
+        files().what().stream().limit(LINES_SHOWN).forEach(line -> text.append("    " + line + "\n"));
         return text.toString();
     }
 }

@@ -51,7 +51,7 @@ record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure fai
     }
 
     /** The message without its first line, which says how to replay the seed with all its faults. */
-    private List<String> what() {
+    List<String> what() {
         return failure.getMessage()
                 .lines()
                 .skip(1)
@@ -66,8 +66,12 @@ record FailureFiles(String test, SimulatedCluster cluster, SimulationFailure fai
             text.addAll(List.of("", "In place of injectFaults:"));
             injection.statements(cluster.all()).forEach(statement -> text.add("    " + statement));
         }
-        text.addAll(
-                List.of("", "Times are virtual. A line with | is what code on that node has logged or printed.", ""));
+        text.addAll(List.of(
+                "",
+                "Times are virtual. A line with | is what code on that node has logged or printed.",
+                "A holder is named when it is chosen. After a start or a failure, its code learns of that only when the"
+                        + " takeover delay is over.",
+                ""));
         lines.forEach(line -> text.add(line.toString()));
         text.add(new RunLog.Line(0, cluster.now().toNanos(), "test", 0, RunLog.Kind.FAULT, "FAILS").toString());
         return text;

@@ -57,12 +57,14 @@ final class InjectedFaults {
     }
 
     private final SimulatedCluster cluster;
+    private final Duration takeover;
     private final List<Injection> injections = new ArrayList<>();
     private final Set<NodeId> withLostDisks = new HashSet<>();
     private List<Scenario> given = List.of();
 
-    InjectedFaults(final SimulatedCluster cluster) {
+    InjectedFaults(final SimulatedCluster cluster, final Duration takeover) {
         this.cluster = cluster;
+        this.takeover = takeover;
     }
 
     /** The first calls inject these scenarios, whatever the seed would draw. */
@@ -99,6 +101,10 @@ final class InjectedFaults {
 
     private Scenario draw(final FaultProfile profile, final Duration duration, final boolean hasThreads) {
         final long seed = cluster.seed() + injections.size() * NEXT_CALL;
+        final Outages outages = new Outages(profile, cluster.all(), takeover);
+        if (hasThreads && seed % 2 == 0 && outages.fitInto(duration)) {
+            return outages.draw(seed, duration);
+        }
         final Scenario drawn = profile.scenario(seed, cluster.all().size(), duration.toNanos());
         final List<Step> steps = new ArrayList<>(drawn.schedule().steps());
         // Users have members of their own.

@@ -81,7 +81,7 @@ public final class SimulatedCluster {
     private final ClientNetwork clients = new ClientNetwork(this);
     private final WallClocks wallClocks = new WallClocks(this);
 
-    private final InjectedFaults faults = new InjectedFaults(this);
+    private final InjectedFaults faults;
     private final Coordinators coordinators;
     private final List<Step> applied = new ArrayList<>();
 
@@ -91,6 +91,7 @@ public final class SimulatedCluster {
     SimulatedCluster(final DrivenRun run, final long seed, final int nodes) {
         this.run = run;
         this.seed = seed;
+        faults = new InjectedFaults(this, run.takeover());
         coordinators = new Coordinators(run);
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
@@ -388,9 +389,10 @@ public final class SimulatedCluster {
 
     /**
      * Runs the cluster for this duration under faults drawn from the seed, then heals it and starts all nodes.
-     * Unless the test has started threads, there is traffic in a group of the simulation.
-     * Each call draws other faults. Settings that the profile would change in
-     * corosync.conf are left alone.
+     * Each call draws other faults. Settings that the profile would change in corosync.conf are left alone.
+     *
+     * <p>If the test has started threads, every other seed takes out one node at a time, until the others have taken
+     * over. If it has not, there is traffic in a group of the simulation.
      */
     public SimulatedCluster injectFaults(final FaultProfile profile, final Duration duration) {
         faults.inject(
@@ -879,7 +881,7 @@ public final class SimulatedCluster {
         }
     }
 
-    private static String seconds(final long ns) {
+    static String seconds(final long ns) {
         return ns / 1_000_000_000L + "." + String.format("%03d s", ns / 1_000_000L % 1000);
     }
 }

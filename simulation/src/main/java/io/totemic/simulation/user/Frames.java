@@ -31,6 +31,11 @@ final class Frames {
         return name.startsWith("io.totemic.") && !name.startsWith("io.totemic.examples.");
     }
 
+    /** Whether this is code that also runs on a real node. */
+    static boolean isProduct(final String name) {
+        return isTotemic(name) && !name.startsWith("io.totemic.simulation.");
+    }
+
     /** The user's libraries count as the user's code. */
     static boolean isUser(final String name) {
         return !isLanguage(name) && !isTotemic(name) && !name.startsWith("org.apache.pekko.");
@@ -85,6 +90,18 @@ final class Frames {
                 .findFirst()
                 .filter(Frames::isUser)
                 .isPresent());
+    }
+
+    /** The method of Totemic that is returning, and its caller, as in {@code put, called at Shop.java:12}. */
+    static String lastCall() {
+        final List<StackWalker.StackFrame> frames = StackWalker.getInstance()
+                .walk(all -> all.dropWhile(frame -> isKit(frame.getClassName())).toList());
+        int user = 1;
+        while (!isUser(frames.get(user).getClassName())) {
+            user++;
+        }
+        return frames.get(user - 1).getMethodName() + ", called at "
+                + frames.get(user).getFileName() + ":" + frames.get(user).getLineNumber();
     }
 
     /** The stack of a thread, without the kit's own part of a wait. */

@@ -58,7 +58,7 @@ public final class UserCode implements AutoCloseable {
         conditions = new Conditions(findings);
         pauses = new Pauses(loop);
         strands = new Strands(loop, pauses, findings, this::onTurn, strand -> onStep(strand.context, strand.name));
-        waits = new Waits(loop, strands, findings);
+        waits = new Waits(loop, strands, findings, log);
         exceptions = new Exceptions(findings);
         world = new VirtualWorld(this, loop, seed);
         world.begin();

@@ -59,7 +59,7 @@ final class VirtualWorld extends Seams {
 
     /** Takes output into the timeline, unless the test method itself prints. */
     boolean print(final byte[] bytes, final int offset, final int length) {
-        if (code.isInTestMethod()) {
+        if (code.isInTestMethod() && Frames.callers().stream().noneMatch(Frames::isProduct)) {
             return false;
         }
         for (int i = offset; i < offset + length; i++) {

@@ -21,16 +21,18 @@ final class Waits {
     private final Loop loop;
     private final Strands strands;
     private final Findings findings;
+    private final RunLog log;
     private UserCode.TestWait testWait;
     private boolean hasThreads;
     private Owner aimedAt;
     private int callsToAim;
     private boolean hasHit;
 
-    Waits(final Loop loop, final Strands strands, final Findings findings) {
+    Waits(final Loop loop, final Strands strands, final Findings findings, final RunLog log) {
         this.loop = loop;
         this.strands = strands;
         this.findings = findings;
+        this.log = log;
     }
 
     void letTestWaitBy(final UserCode.TestWait newTestWait) {
@@ -155,6 +157,7 @@ final class Waits {
             if (isAimedAt && --callsToAim == 0) {
                 aimedAt = null;
                 hasHit = true;
+                log.add(self.context.owner(), RunLog.Kind.HOLDER, "has just returned from " + Frames.lastCall());
                 strands.await(null, 1, true);
             } else if (isPolling) {
                 strands.await(null, POLL_NS, true);
