@@ -88,7 +88,8 @@ final class ReplicatedCounterSpec extends AnyWordSpec with Matchers {
 
     "fail for an assertion that a future has swallowed" in {
       val failure = the[SimulationFailure] thrownBy simulated { (cluster, _) =>
-        cluster.startThread(2, "main", _ => Future(1 shouldBe 2)(ExecutionContext.global).onComplete(_ => ())(parasitic))
+        def swallow(): Unit = Future(1 shouldBe 2)(ExecutionContext.global).onComplete(_ => ())(parasitic)
+        cluster.startThread(2, "main", _ => swallow())
         cluster.runFor(1.second.toJava)
       }
       failure.getMessage should include("an assertion failed in a task on node 2")
