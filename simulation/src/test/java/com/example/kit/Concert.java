@@ -20,7 +20,7 @@ import java.util.Map;
 /** Sells seats on each node under default faults, and requires that no two sales write the same number. */
 final class Concert {
 
-    private static final int THINKING_MS = 20;
+    private static final int THINKING_MS = 50;
 
     private Concert() {}
 

@@ -182,6 +182,8 @@ final class ExplanationTest {
     }
 
     @SimulatedTest(seeds = 3)
+    @Tag("full")
+    @Tag("virtual")
     void shouldPassTheStoryWithItsFix(final SimulatedCluster cluster) {
         final Payouts.Bank bank = new Payouts.Bank();
         Payouts.begin(cluster, bank, job -> bank.transferOnce(job.id(), job.value()));

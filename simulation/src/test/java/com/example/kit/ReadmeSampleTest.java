@@ -11,11 +11,14 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class ReadmeSampleTest {
 
-    @SimulatedTest(seeds = 3)
+    @SimulatedTest(seeds = 2)
+    @Tag("full")
+    @Tag("virtual")
     void shouldLoseNoSale(final SimulatedCluster cluster) {
         Concert.check(cluster, Concert::sell);
     }

@@ -258,6 +258,41 @@ final class ThreadsTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
+    @SuppressWarnings("WaitNotInLoop")
+    void shouldFailObjectWaitInTheTestMethodAndBetweenSleeps() {
+        final Object monitor = new Object();
+        assertThat(failureOfThread(totemic -> {
+                    while (true) {
+                        synchronized (monitor) {
+                            monitor.wait(500);
+                        }
+                        Thread.sleep(1);
+                    }
+                }))
+                .contains("thread main on node 1 waits in Object.wait", "ThreadsTest.java");
+        assertThat(failureOf(cluster -> {
+                    run(cluster, totemic -> {});
+                    synchronized (monitor) {
+                        catchThrowable(() -> monitor.wait());
+                    }
+                }))
+                .contains("the test waits in Object.wait");
+    }
+
+    @Test
+    @Tag("full")
+    @Tag("virtual")
+    void shouldNameTheCallInWhichTheTestMethodIsStuck() {
+        assertThat(failureOf(cluster -> {
+                    run(cluster, totemic -> totemic.lock("stock").lock());
+                    cluster.coordinator(1).lock("stock").lock();
+                }))
+                .containsPattern("has not returned in 10 minutes:(?s).*\\.lock\\(.*ThreadsTest.java");
+    }
+
+    @Test
     void shouldFailThreadsThatContendForAMonitor() {
         assertThat(failureOf(cluster -> {
                     final Object monitor = new Object();

@@ -437,10 +437,11 @@ public final class SimulatedCluster {
 
     /** The test method waits in a call of the JDK. */
     private void block(final BooleanSupplier isWoken, final long timeoutNs) {
-        if (timeoutNs < 0) {
-            runUntil("a blocking call of the test method returns", isWoken, BLOCKED_MAX);
-        } else {
-            runAtMost(isWoken, Duration.ofNanos(timeoutNs));
+        if (!runAtMost(isWoken, timeoutNs < 0 ? BLOCKED_MAX : Duration.ofNanos(timeoutNs)) && timeoutNs < 0) {
+            throw failure(
+                    "a call of the test method has not returned in " + BLOCKED_MAX.toMinutes() + " minutes:"
+                            + UserCode.describeCall() + userCode().describeWaits(),
+                    null);
         }
     }
 

@@ -143,6 +143,12 @@ public abstract class Seams {
     /** Waits for the end of a thread; false if that thread is not simulated. */
     protected abstract boolean onJoin(Thread thread, long timeoutNs) throws InterruptedException;
 
+    /** How long {@code Object.wait} may still take in real time, in ms; 0 if there is no limit. */
+    protected abstract long realWaitLeftMs();
+
+    /** {@code Object.wait} has taken so long, under such a limit. */
+    protected abstract void onRealWait(long durationNs);
+
     /** Called on any thread. */
     protected abstract void onUnpark(Thread thread);
 
@@ -203,6 +209,27 @@ public abstract class Seams {
         if (ns >= 0) {
             sleep(ns / 1_000_000, (int) (ns % 1_000_000));
         }
+    }
+
+    public static void waitOn(final Object monitor) throws InterruptedException {
+        waitOn(monitor, 0, 0);
+    }
+
+    public static void waitOn(final Object monitor, final long ms) throws InterruptedException {
+        waitOn(monitor, ms, 0);
+    }
+
+    @SuppressWarnings("WaitNotInLoop") // the loop is the caller's
+    public static void waitOn(final Object monitor, final long ms, final int ns) throws InterruptedException {
+        final Seams seams = current();
+        final long leftMs = seams == null ? 0 : seams.realWaitLeftMs();
+        if (leftMs == 0) {
+            monitor.wait(ms, ns);
+            return;
+        }
+        final long beganNs = System.nanoTime();
+        monitor.wait(ms == 0 && ns == 0 ? leftMs : Math.min(ms, leftMs), ns);
+        seams.onRealWait(System.nanoTime() - beganNs);
     }
 
     public static boolean join(final Thread thread, final long ms) throws InterruptedException {

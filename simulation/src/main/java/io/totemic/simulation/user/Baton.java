@@ -54,7 +54,7 @@ final class Baton {
             if (waitingLooks > WAITING_LOOKS_MAX) {
                 giveUp(
                         next,
-                        " waits for something that is not simulated, such as a socket or Object.wait."
+                        " waits for something that is not simulated, such as a socket."
                                 + " Replace that with a fake, or with a class of java.util.concurrent");
             } else if (++looks > LOOKS_MAX) {
                 giveUp(next, " has run for a minute without waiting, and virtual time passes only while it waits");

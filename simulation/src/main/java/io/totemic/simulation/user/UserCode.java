@@ -306,6 +306,11 @@ public final class UserCode implements AutoCloseable {
                 .collect(Collectors.joining());
     }
 
+    /** The stack of the calling thread, in the same form. */
+    public static String describeCall() {
+        return Frames.show(Thread.currentThread());
+    }
+
     /**
      * Fails the test if one of its threads waits outside of Totemic for something that never comes.
      *

@@ -112,6 +112,16 @@ final class VirtualWorld extends Seams {
     }
 
     @Override
+    protected long realWaitLeftMs() {
+        return code.waits.realWaitLeftMs();
+    }
+
+    @Override
+    protected void onRealWait(final long durationNs) {
+        code.waits.onRealWait(durationNs);
+    }
+
+    @Override
     protected boolean onJoin(final Thread thread, final long timeoutNs) throws InterruptedException {
         return code.waits.join(thread, timeoutNs);
     }

@@ -18,6 +18,9 @@ final class Waits {
 
     private static final long POLL_NS = 1_000_000;
 
+    /** Libraries may use {@code Object.wait} for a moment, but no simulated thread can end such a wait. */
+    private static final long REAL_WAITS_MAX_MS = 2_000;
+
     private final Loop loop;
     private final Strands strands;
     private final Findings findings;
@@ -27,6 +30,7 @@ final class Waits {
     private Owner aimedAt;
     private int callsToAim;
     private boolean hasHit;
+    private long realWaitsNs;
 
     Waits(final Loop loop, final Strands strands, final Findings findings, final RunLog log) {
         this.loop = loop;
@@ -83,6 +87,19 @@ final class Waits {
             sleepUntil(() -> false, Math.max(1, durationNs));
         } else if (Thread.interrupted()) {
             throw new InterruptedException("sleep interrupted");
+        }
+    }
+
+    /** A test method that has started no threads can only be waiting for real ones. */
+    long realWaitLeftMs() {
+        return isInTestMethod() && !hasThreads ? 0 : Math.max(1, REAL_WAITS_MAX_MS - realWaitsNs / 1_000_000);
+    }
+
+    void onRealWait(final long durationNs) {
+        realWaitsNs += durationNs;
+        if (realWaitsNs / 1_000_000 >= REAL_WAITS_MAX_MS) {
+            throw findings.refuse(strands.current() + " waits in Object.wait, which the kit cannot simulate. Use a"
+                    + " class of java.util.concurrent, such as a Condition or a CountDownLatch");
         }
     }
 

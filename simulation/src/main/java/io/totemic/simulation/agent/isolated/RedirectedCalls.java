@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.agent.isolated;
 
+import java.util.Set;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -11,12 +12,19 @@ import org.objectweb.asm.Opcodes;
 /** Lets one method call the seams in place of native methods, which cannot be rewritten themselves. */
 final class RedirectedCalls extends MethodVisitor {
 
+    /** The descriptors of {@code Object.wait}, which is final. */
+    private static final Set<String> WAITS = Set.of("()V", "(J)V", "(JI)V");
+
     /** A subclass of {@code Thread} calls {@code sleep} by its own name. */
     private final String thread;
 
-    RedirectedCalls(final MethodVisitor writer, final String thread) {
+    /** The kit's own threads hand over by monitors. */
+    private final boolean isOfKit;
+
+    RedirectedCalls(final MethodVisitor writer, final String thread, final boolean isOfKit) {
         super(Opcodes.ASM9, writer);
         this.thread = thread;
+        this.isOfKit = isOfKit;
     }
 
     private boolean isRedirected(final String owner, final String name, final String descriptor) {
@@ -36,6 +44,8 @@ final class RedirectedCalls extends MethodVisitor {
             final boolean isInterface) {
         if (opcode == Opcodes.INVOKESTATIC && isRedirected(owner, name, descriptor)) {
             callSeam(name, descriptor);
+        } else if (opcode != Opcodes.INVOKESTATIC && name.equals("wait") && WAITS.contains(descriptor) && !isOfKit) {
+            callSeam("waitOn", "(Ljava/lang/Object;" + descriptor.substring(1));
         } else if (owner.equals("java/util/SplittableRandom") && name.equals("<init>") && descriptor.equals("()V")) {
             callSeam("anySeed", "()J");
             super.visitMethodInsn(opcode, owner, name, "(J)V", false);

@@ -37,9 +37,9 @@ final class Rewriter extends ClassVisitor {
             "ch/qos/logback/",
             "org/apache/logging/");
 
-    /** A class without any of these words has nothing to be rewritten. */
-    private static final List<String> WORDS =
-            List.of("nanoTime", "currentTimeMillis", "SALT32L", "REVERSE", "java/util/SplittableRandom", "sleep");
+    /** A class without any of these words has nothing to be rewritten. The 4 is the length of "wait". */
+    private static final List<String> WORDS = List.of(
+            "nanoTime", "currentTimeMillis", "SALT32L", "REVERSE", "java/util/SplittableRandom", "sleep", "\4wait");
 
     /** The packages with the calls between which a fault can fall. */
     private static final Set<String> API = Set.of(
@@ -144,6 +144,9 @@ final class Rewriter extends ClassVisitor {
         }
         final MethodVisitor writer = super.visitMethod(access, name, descriptor, signature, exceptions);
         final MethodVisitor hooked = hooks.isEmpty() ? writer : new HookedMethod(writer, descriptor, hooks);
-        return owner.equals(Hooks.THREAD) ? hooked : new RedirectedCalls(hooked, isThread ? owner : Hooks.THREAD);
+        return owner.equals(Hooks.THREAD)
+                ? hooked
+                : new RedirectedCalls(
+                        hooked, isThread ? owner : Hooks.THREAD, owner.startsWith("io/totemic/simulation/user/"));
     }
 }
