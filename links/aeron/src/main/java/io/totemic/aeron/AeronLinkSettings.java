@@ -11,7 +11,9 @@ import io.totemic.totem.link.LinkPlan;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.agrona.BitUtil;
 
 /**
@@ -117,11 +119,21 @@ public record AeronLinkSettings(
         return BitUtil.findNextPositivePowerOfTwo(MESSAGES_PER_TERM * Math.max(SMALL_MTU_BYTES, longestBytes));
     }
 
-    /** Maximum space that driver files and logs take while every node is connected once; sparse files take less. */
+    /** How many logs the streams need while every node is connected once, by the length of their terms. */
+    Map<Integer, Integer> logsByTermBytes() {
+        final int nodes = plan.nodes().size();
+        final Map<Integer, Integer> logs = new TreeMap<>(Map.of(dataTermBytes(), nodes));
+        logs.merge(smallTermBytes(), 2 * (nodes - 1), Integer::sum);
+        return logs;
+    }
+
+    /** The space that the driver's files and these logs take. */
     long neededBytes() {
         final long driverBytes = 12L * 1024 * 1024;
-        final long nodes = plan.nodes().size();
-        return driverBytes + 3L * nodes * dataTermBytes() + 3L * 2 * (nodes - 1) * smallTermBytes();
+        return driverBytes
+                + logsByTermBytes().entrySet().stream()
+                        .mapToLong(logs -> 3L * logs.getKey() * logs.getValue())
+                        .sum();
     }
 
     static InetAddress resolve(final String host) {

@@ -45,8 +45,8 @@ import org.slf4j.Logger;
  * and client in {@link #drive()}.
  *
  * <p>Aeron neither retransmits nor detects failures here. Frames that it refuses temporarily are queued in order and
- * offered again; frames that cannot be delivered are dropped and counted. If driver or client fails, or has no space
- * left for its files, both are restarted.
+ * offered again; frames that cannot be delivered are dropped and counted. If driver or client fails, both are
+ * restarted.
  *
  * <p>Created by any thread, then called only by the loop; {@link #counters()} and {@link #wake()} by any thread.
  */
@@ -312,10 +312,10 @@ public final class AeronLinks implements Links {
         try {
             final long nowNs = System.nanoTime();
             port.tend(nowNs);
-            if (session == null || session.isDead() || isCleanedAway(nowNs)) {
+            if (session == null || session.isDead() || !inspect(nowNs)) {
                 return rebuild();
             }
-            if (isChanged) {
+            if (isChanged && session.logs().growFor(settings)) {
                 isChanged = false;
                 session.change(settings);
             }
@@ -332,7 +332,7 @@ public final class AeronLinks implements Links {
             awaited.send(this::isConnected, this::sendAwaited, System.nanoTime());
             return work + takeMoreIn(datagramsBefore) + sendMore();
         } catch (final RuntimeException | InternalError failure) {
-            // An InternalError means that a mapped file has no space on its disk: the next driver uses another place.
+            // An InternalError means that a sparse log has no space on its disk: the next driver uses another place.
             // Any other error concerns the JVM as a whole, and ends the node.
             LOG.warn("Aeron failed and is being restarted: {}", failure.toString());
             counters.increment(Counter.AERON_ERRORS);
@@ -341,17 +341,19 @@ public final class AeronLinks implements Links {
         }
     }
 
-    /** Without its directory the driver keeps the streams that it has, but could never accept another one. */
-    private boolean isCleanedAway(final long nowNs) {
+    /** Looks after the files once a second. Returns false if their directory is gone, so that none can be added. */
+    private boolean inspect(final long nowNs) {
         if (nowNs - nextInspectionNs < 0) {
-            return false;
+            return true;
         }
         nextInspectionNs = nowNs + INSPECTION_INTERVAL_NS;
-        final boolean isGone = !session.hasItsDirectories();
-        if (isGone) {
+        if (!session.hasItsDirectories()) {
             LOG.warn("Somebody has removed files in {}; they are created again", directory);
+            return false;
         }
-        return isGone;
+        session.logs().trim(nowNs);
+        directories.warnIfFull(directory.getParent());
+        return true;
     }
 
     private void sendAwaited(final int peer, final boolean isToken, final DirectBuffer frame, final int length) {

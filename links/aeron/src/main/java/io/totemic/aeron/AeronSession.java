@@ -5,18 +5,20 @@
 package io.totemic.aeron;
 
 import io.aeron.Aeron;
-import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.driver.reports.LossReportUtil;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FragmentHandler;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.CloseHelper;
@@ -48,6 +50,9 @@ final class AeronSession implements AutoCloseable {
     private static final long CONNECTION_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(800);
     private static final long TIMER_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private static final Optional<LogHooks> HOOKS = LogHooks.find();
+
+    private final LogReserve logs;
     private final LinkErrorLog errors;
     private final MediaDriver driver;
     private final Aeron aeron;
@@ -66,8 +71,10 @@ final class AeronSession implements AutoCloseable {
             final AeronLinkSettings settings,
             final LinkPort port,
             final LinkErrorLog errors,
+            final LogReserve logs,
             final MediaDriver driver,
             final Aeron aeron) {
+        this.logs = logs;
         this.errors = errors;
         this.driver = driver;
         this.aeron = aeron;
@@ -114,28 +121,50 @@ final class AeronSession implements AutoCloseable {
     static AeronSession open(
             final AeronLinkSettings settings, final LinkPort port, final LinkErrorLog errors, final Path directory) {
         port.forgetSessions();
+        final LogReserve logs;
         try {
             SharedFolder.createPrivate(directory);
-        } catch (final IOException taken) {
-            throw new UncheckedIOException(taken);
+            logs = new LogReserve(directory.resolve("logs"), settings);
+        } catch (final IOException refused) {
+            throw new UncheckedIOException(refused);
         }
-        final MediaDriver driver = MediaDriver.launch(
-                driverContext(port, errors, directory, new SteadyClock(System::currentTimeMillis, System::nanoTime)));
+        MediaDriver driver = null;
         Aeron aeron = null;
         try {
-            SparseFile.releaseEmptyPages(Path.of(driver.aeronDirectoryName(), CncFileDescriptor.CNC_FILE));
-            aeron = Aeron.connect(clientContext(errors, driver));
-            final AeronSession session = new AeronSession(settings, port, errors, driver, aeron);
+            final MediaDriver.Context ofDriver = driverContext(
+                    port, errors, logs, directory, new SteadyClock(System::currentTimeMillis, System::nanoTime));
+            final Aeron.Context ofClient = new Aeron.Context();
+            HOOKS.ifPresent(hooks -> hooks.install(logs, ofDriver, ofClient));
+            driver = MediaDriver.launch(ofDriver);
+            fillLossReport(driver);
+            aeron = Aeron.connect(clientContext(ofClient, errors, driver));
+            if (HOOKS.isPresent()) {
+                HOOKS.get().forgetReturned(logs, aeron);
+            }
+            final AeronSession session = new AeronSession(settings, port, errors, logs, driver, aeron);
             session.awaitOpen();
             return session;
         } catch (final RuntimeException | Error failure) {
-            CloseHelper.quietCloseAll(aeron, driver);
+            CloseHelper.quietCloseAll(aeron, driver, logs);
             throw failure;
         }
     }
 
+    /** The only file of the driver that it creates without pages. It is still empty. */
+    private static void fillLossReport(final MediaDriver driver) {
+        try (RandomAccessFile report = new RandomAccessFile(LossReportUtil.file(driver.aeronDirectoryName()), "rw")) {
+            LogFile.fill(report, report.length());
+        } catch (final IOException refused) {
+            throw new UncheckedIOException(refused);
+        }
+    }
+
     private static MediaDriver.Context driverContext(
-            final LinkPort port, final LinkErrorLog errors, final Path directory, final SteadyClock timeOfDay) {
+            final LinkPort port,
+            final LinkErrorLog errors,
+            final LogReserve logs,
+            final Path directory,
+            final SteadyClock timeOfDay) {
         final AtomicReference<LinkSendEndpoint> sender = new AtomicReference<>();
         final DriverClock clock = new DriverClock(System::nanoTime);
         return new MediaDriver.Context()
@@ -158,6 +187,7 @@ final class AeronSession implements AutoCloseable {
                 .lowStorageWarningThreshold(0)
                 .publicationTermBufferLength(64 * 1024)
                 .ipcTermBufferLength(64 * 1024)
+                .filePageSize(LogFile.PAGE_BYTES)
                 .termBufferSparseFile(true)
                 .timerIntervalNs(TIMER_INTERVAL_NS)
                 .imageLivenessTimeoutNs(IMAGE_LIVENESS_NS)
@@ -166,17 +196,17 @@ final class AeronSession implements AutoCloseable {
                 .clientLivenessTimeoutNs(CLIENT_LIVENESS_NS)
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(CLIENT_LIVENESS_NS))
                 .reResolutionCheckIntervalNs(TIMER_INTERVAL_NS)
-                .receiveChannelEndpointSupplier((channel, dispatcher, status, context) ->
-                        new GuardedReceiveEndpoint(channel, dispatcher, status, context, port, clock, sender::get))
+                .receiveChannelEndpointSupplier((channel, dispatcher, status, context) -> new GuardedReceiveEndpoint(
+                        channel, dispatcher, status, context, port, clock, sender::get, logs))
                 .sendChannelEndpointSupplier((channel, status, context) -> {
                     sender.set(new LinkSendEndpoint(channel, status, context, port));
                     return sender.get();
                 });
     }
 
-    private static Aeron.Context clientContext(final LinkErrorLog errors, final MediaDriver driver) {
-        return new Aeron.Context()
-                .aeronDirectoryName(driver.aeronDirectoryName())
+    private static Aeron.Context clientContext(
+            final Aeron.Context context, final LinkErrorLog errors, final MediaDriver driver) {
+        return context.aeronDirectoryName(driver.aeronDirectoryName())
                 .epochClock(driver.context().epochClock())
                 .driverAgentInvoker(driver.sharedAgentInvoker())
                 .useConductorAgentInvoker(true)
@@ -294,10 +324,12 @@ final class AeronSession implements AutoCloseable {
         return aeron;
     }
 
+    LogReserve logs() {
+        return logs;
+    }
+
     boolean hasItsDirectories() {
-        return SharedFolder.isOwn(directory())
-                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "images"))
-                && Files.isDirectory(Path.of(driver.aeronDirectoryName(), "publications"));
+        return SharedFolder.isOwn(directory()) && Files.isDirectory(logs.directory());
     }
 
     Path directory() {
@@ -310,6 +342,6 @@ final class AeronSession implements AutoCloseable {
 
     @Override
     public void close() {
-        CloseHelper.quietCloseAll(aeron, driver);
+        CloseHelper.quietCloseAll(aeron, driver, logs);
     }
 }

@@ -33,6 +33,7 @@ final class DriverDirectory {
 
     private static final Logger LOG = NodeLoggers.get(AeronLinks.class);
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final long FULL_BYTES = 1024 * 1024;
     /** Directories claimed by this process, locked or not. */
     private static final Set<Path> LIVE = ConcurrentHashMap.newKeySet();
 
@@ -40,17 +41,23 @@ final class DriverDirectory {
     private final Pattern ours = Pattern.compile("(totemic-" + Pattern.quote(user) + "-\\d+-(\\d{1,18})-[0-9a-z]+)("
             + Pattern.quote(DirectoryLock.SUFFIX) + ")?");
     private final ToLongFunction<Path> freeBytes;
+    private boolean isFull;
 
     DriverDirectory(final ToLongFunction<Path> freeBytes) {
         this.freeBytes = freeBytes;
     }
 
-    /** Bytes that this process may still write below a directory; 0 if that is unknown. */
+    /** Bytes that this process may still write below a directory; 0 if that is unknown. Needs no descriptor. */
     static long usableBytes(final Path directory) {
-        try {
-            return Files.isWritable(directory) ? Files.getFileStore(directory).getUsableSpace() : 0;
-        } catch (final IOException unknown) {
-            return 0;
+        return Files.isWritable(directory) ? directory.toFile().getUsableSpace() : 0;
+    }
+
+    /** Warns once each time that the place of the claimed directory has filled up. */
+    void warnIfFull(final Path parent) {
+        final boolean wasFull = isFull;
+        isFull = freeBytes.applyAsLong(parent) < FULL_BYTES;
+        if (isFull && !wasFull) {
+            LOG.warn("{} is full. This node has its network buffers and goes on, but free some space there", parent);
         }
     }
 

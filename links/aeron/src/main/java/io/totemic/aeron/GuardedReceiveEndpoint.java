@@ -37,6 +37,7 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
     private final LinkCounters counters;
     private final Supplier<LinkSendEndpoint> sender;
     private final DriverClock clock;
+    private final LogReserve logs;
     private final DataPacketDispatcher streams;
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
@@ -53,12 +54,14 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             final MediaDriver.Context context,
             final LinkPort port,
             final DriverClock clock,
-            final Supplier<LinkSendEndpoint> sender) {
+            final Supplier<LinkSendEndpoint> sender,
+            final LogReserve logs) {
         super(channel, dispatcher, status, context);
         this.port = port;
         this.counters = port.counters();
         this.sender = sender;
         this.clock = clock;
+        this.logs = logs;
         streams = dispatcher;
     }
 
@@ -194,7 +197,8 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
         if (!isPlausible(setup)) {
             return 0;
         }
-        if (isOfPeer(setup.sessionId(), SetupFlyweight.HEADER_LENGTH)) {
+        // Aeron would ignore a session for good if it got no log for it, whereas a dropped frame is repeated.
+        if (isOfPeer(setup.sessionId(), SetupFlyweight.HEADER_LENGTH) && logs.provide(setup.termLength())) {
             super.onSetupMessage(setup, frames, SetupFlyweight.HEADER_LENGTH, source, 0);
         }
         return SetupFlyweight.HEADER_LENGTH;

@@ -1,0 +1,117 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.aeron;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.aeron.driver.buffer.RawLog;
+import io.totemic.protocol.NodeId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Regression: each stream took its pages at their first use, so a full memory file system ended the node. */
+@EnabledOnOs(OS.LINUX)
+final class LogReserveTest {
+    private static final int WINDOW = 128 * 1024;
+    private static final DataDestination EACH = new DataDestination.MultiDestination();
+    private static final AeronLinkSettings TWO = LinkBench.settings(1, 2, 35490, WINDOW, EACH, Optional.empty());
+    private static final int TERM = TWO.dataTermBytes();
+
+    @TempDir
+    private Path parent;
+
+    private static List<Path> filesIn(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    @Test
+    void shouldHaveAllPagesOfAllFilesFromTheStart() throws Exception {
+        try (LinkBench bench = new LinkBench(3, 35491, WINDOW, EACH)) {
+            final List<Path> files = filesIn(bench.node(1).session().directory());
+            assertThat(files).hasSizeGreaterThanOrEqualTo(2 + 3 + 4);
+            for (final Path file : files) {
+                final Process stat = new ProcessBuilder("stat", "-c", "%b", file.toString()).start();
+                assertThat(512 * Long.parseLong(stat.inputReader().readLine()))
+                        .as("bytes allocated to %s", file)
+                        .isGreaterThanOrEqualTo(Files.size(file));
+            }
+        }
+    }
+
+    @Test
+    void shouldHearItsPeersAgainAfterAPauseThoughNoFileCanBeCreated() throws Exception {
+        try (LinkBench bench = new LinkBench(2, 35492, WINDOW, EACH)) {
+            final AeronSession session = bench.node(1).session();
+            // A file of that name is in the way of each further log.
+            for (int number = 0; number < 100; number++) {
+                session.logs()
+                        .directory()
+                        .resolve(number + ".logbuffer")
+                        .toFile()
+                        .createNewFile();
+            }
+            session.logs().trim(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+            bench.node(1).resubscribe();
+            bench.await(() -> session.incomingStreams() == 0);
+            bench.awaitConnected();
+
+            bench.await(() -> {
+                bench.node(2).multicastData(LinkBench.frame(7, 100), 0, 100);
+                bench.node(2).sendToken(new NodeId(1), LinkBench.frame(8, 70), 0, 70);
+                return bench.data.get(0).contains(7) && bench.tokens.get(0).contains(8);
+            });
+            assertThat(bench.node(1).session()).isSameAs(session);
+        }
+    }
+
+    @Test
+    void shouldLendALogAgainOnlyWhenItIsCleanAndTheClientHasLetGo() throws Exception {
+        try (LogReserve logs = new LogReserve(parent.resolve("logs"), TWO)) {
+            final List<Long> returned = new ArrayList<>();
+            logs.onReturn(returned::add);
+            logs.newPublication(1, TERM, true);
+            final RawLog first = logs.newImage(2, TERM, true);
+            first.termBuffers()[2].putInt(TERM - 4, 7);
+            logs.named(first.fileName()).incRef();
+            assertThat(first.free()).isFalse();
+
+            logs.named(first.fileName()).decRef();
+            assertThat(first.free()).isTrue();
+            final RawLog second = logs.newImage(3, TERM, true);
+            assertThat(second.fileName()).isEqualTo(first.fileName());
+            assertThat(second.termBuffers()[2].getInt(TERM - 4)).isZero();
+            assertThat(returned).containsExactly(2L);
+        }
+    }
+
+    @Test
+    void shouldGiveBackWhatTheNodelistDoesNotCallFor() throws Exception {
+        try (LogReserve logs = new LogReserve(parent.resolve("logs"), TWO)) {
+            final int reserve = filesIn(parent).size();
+            logs.newPublication(1, TERM, true);
+            final RawLog beforeRestart = logs.newImage(2, TERM, true);
+            logs.newImage(3, TERM, true);
+            beforeRestart.close();
+            logs.trim(System.nanoTime());
+            assertThat(filesIn(parent)).hasSize(reserve + 1);
+
+            logs.trim(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+            logs.trim(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
+            assertThat(filesIn(parent)).hasSize(reserve);
+        }
+    }
+}
