@@ -15,8 +15,8 @@ import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -30,7 +30,7 @@ public final class SharedFolder {
 
     private static final Logger LOG = NodeLoggers.get(SharedFolder.class);
 
-    private static volatile UserPrincipal ownUser;
+    private static volatile Object ownUser;
 
     private SharedFolder() {}
 
@@ -51,19 +51,25 @@ public final class SharedFolder {
     /** Whether this entry exists, is not a link, and belongs to the user of this process. */
     public static boolean isOwn(final Path entry) {
         try {
-            return Files.getOwner(entry, LinkOption.NOFOLLOW_LINKS).equals(ownUser(entry))
-                    && !Files.isSymbolicLink(entry);
+            return ownerOf(entry).equals(ownUser(entry)) && !Files.isSymbolicLink(entry);
         } catch (final IOException absent) {
             return false;
         }
     }
 
+    /** A number where there is one: the name would come from a disk or a directory server, and the ring would wait. */
+    private static Object ownerOf(final Path entry) throws IOException {
+        return entry.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(entry, "unix:uid", LinkOption.NOFOLLOW_LINKS)
+                : Files.getOwner(entry, LinkOption.NOFOLLOW_LINKS);
+    }
+
     /** Taken from a new file, because the user of a container often has no name to look up. */
-    private static UserPrincipal ownUser(final Path beside) throws IOException {
+    private static Object ownUser(final Path beside) throws IOException {
         if (ownUser == null) {
             final Path probe = Files.createTempFile(beside.toAbsolutePath().getParent(), ".totemic-", "");
             try {
-                ownUser = Files.getOwner(probe, LinkOption.NOFOLLOW_LINKS);
+                ownUser = ownerOf(probe);
             } finally {
                 Files.deleteIfExists(probe);
             }
@@ -79,7 +85,7 @@ public final class SharedFolder {
         try (DirectoryStream<Path> parent =
                 Files.newDirectoryStream(directory.toAbsolutePath().getParent())) {
             if (parent instanceof SecureDirectoryStream<Path> secure) {
-                removeFrom(secure, directory.getFileName());
+                removeFrom(secure, directory);
             } else {
                 removeByPaths(directory);
             }
@@ -89,12 +95,10 @@ public final class SharedFolder {
     }
 
     /** Works on open directories, so that it is not misled if a name is exchanged meanwhile. */
-    private static void removeFrom(final SecureDirectoryStream<Path> parent, final Path name) throws IOException {
+    private static void removeFrom(final SecureDirectoryStream<Path> parent, final Path path) throws IOException {
+        final Path name = path.getFileName();
         try (SecureDirectoryStream<Path> directory = parent.newDirectoryStream(name, LinkOption.NOFOLLOW_LINKS)) {
-            if (!directory
-                    .getFileAttributeView(PosixFileAttributeView.class)
-                    .getOwner()
-                    .equals(ownUser)) {
+            if (!isOwn(directory, path)) {
                 return;
             }
             for (final Path entry : directory) {
@@ -103,13 +107,22 @@ public final class SharedFolder {
                         .getFileAttributeView(child, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                         .readAttributes()
                         .isDirectory()) {
-                    removeFrom(directory, child);
+                    removeFrom(directory, path.resolve(child));
                 } else {
                     directory.deleteFile(child);
                 }
             }
         }
         parent.deleteDirectory(name);
+    }
+
+    /** An open directory tells its owner only by name. So its path is asked, and must lead to the same file. */
+    private static boolean isOwn(final SecureDirectoryStream<Path> open, final Path path) throws IOException {
+        final Object key = open.getFileAttributeView(PosixFileAttributeView.class)
+                .readAttributes()
+                .fileKey();
+        return Files.readAttributes(path, "unix:uid,fileKey", LinkOption.NOFOLLOW_LINKS)
+                .equals(Map.of("uid", ownUser, "fileKey", key));
     }
 
     /** For systems other than Linux. The walk does not follow links either. */
