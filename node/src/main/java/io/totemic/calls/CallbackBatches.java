@@ -6,6 +6,7 @@ package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
+import io.totemic.threads.ThreadShortage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,9 +124,17 @@ public final class CallbackBatches implements Executor {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the task only submits others
     private void watch() {
-        if (!running.isEmpty() && isWatched.compareAndSet(false, true)) {
-            TIMER.schedule(this::splitLate, splitAfterNs, TimeUnit.NANOSECONDS);
+        if (running.isEmpty()) {
+            return;
         }
+        // Without a thread the task stays queued, and each later batch asks for one again.
+        ThreadShortage.attempt("the timer of callbacks", () -> {
+            if (isWatched.compareAndSet(false, true)) {
+                TIMER.schedule(this::splitLate, splitAfterNs, TimeUnit.NANOSECONDS);
+            } else {
+                TIMER.prestartCoreThread();
+            }
+        });
     }
 
     private void splitLate() {

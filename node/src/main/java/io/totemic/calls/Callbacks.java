@@ -6,6 +6,7 @@ package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.HandlerThreads;
+import io.totemic.threads.ThreadShortage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,7 +27,8 @@ public final class Callbacks {
         final Executor pool = system.dispatchers().lookup(DispatcherSelector.fromConfig("totemic.callback-dispatcher"));
         return task -> {
             try {
-                pool.execute(task);
+                // A fork-join pool queues the task before it asks for a thread.
+                ThreadShortage.attempt("callbacks", () -> pool.execute(task));
             } catch (final RejectedExecutionException gone) {
                 task.run();
             }

@@ -11,7 +11,6 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
-import org.apache.pekko.dispatch.ForkJoinExecutorConfigurator;
 
 /** Runs a Pekko dispatcher on a {@link ChainingExecutor}, with the threads of its {@code fork-join-executor}. */
 @InternalApi
@@ -25,7 +24,7 @@ public final class ReplicaDispatcher extends ExecutorServiceConfigurator {
     /** Called by Pekko. */
     public ReplicaDispatcher(final Config block, final DispatcherPrerequisites prerequisites) {
         super(block, prerequisites);
-        pools = new ForkJoinExecutorConfigurator(block.getConfig("fork-join-executor"), prerequisites);
+        pools = new StandingDispatcher(block, prerequisites);
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.log;
 
+import io.totemic.threads.ThreadShortage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -35,14 +36,27 @@ public final class LogQueue {
     public LogQueue(final Consumer<String> warnings) {
         this.warnings = warnings;
         writer = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE_LIMIT_S,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(LINES_MAX),
-                LogQueue::newThread,
-                (line, full) -> dropped.incrementAndGet());
+                1, 1, IDLE_LIMIT_S, TimeUnit.SECONDS, new LinkedBlockingQueue<>(LINES_MAX), LogQueue::newThread);
         writer.allowCoreThreadTimeOut(true);
+    }
+
+    /** Sets whether the thread also runs while there are no lines, so that a line never needs a new one. */
+    public void keepThread(final boolean isKept) {
+        writer.allowCoreThreadTimeOut(!isKept);
+        if (isKept) {
+            startThread();
+        }
+    }
+
+    private void startThread() {
+        try {
+            writer.prestartCoreThread();
+        } catch (final OutOfMemoryError error) {
+            // Without a thread the lines wait, and the next one asks again.
+            if (!ThreadShortage.isRefusal(error)) {
+                throw error;
+            }
+        }
     }
 
     private static Thread newThread(final Runnable task) {
@@ -53,7 +67,7 @@ public final class LogQueue {
 
     /** Queues the writing of a line. Never waits. */
     public void add(final Runnable write) {
-        writer.execute(() -> {
+        final boolean isQueued = writer.getQueue().offer(() -> {
             write.run();
             isStuck = false;
             if (dropped.get() > 0 && writer.getQueue().isEmpty()) {
@@ -61,6 +75,10 @@ public final class LogQueue {
                         + " written fast enough; check the disk or the program that receives it");
             }
         });
+        if (!isQueued) {
+            dropped.incrementAndGet();
+        }
+        startThread();
     }
 
     /** Waits up to a second until the queued lines are written, or not at all if the last such wait was in vain. */

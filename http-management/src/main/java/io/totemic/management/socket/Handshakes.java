@@ -6,6 +6,7 @@ package io.totemic.management.socket;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
+import io.totemic.threads.ThreadShortage;
 import java.util.Comparator;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -60,7 +61,11 @@ public final class Handshakes {
     /** Returns what takes the step out of the line, if it still waits there. */
     Runnable inTurn(final boolean isNew, final Runnable step) {
         final Turn turn = new Turn(isNew, lastTurn.incrementAndGet(), step);
-        line.execute(turn);
+        if (!ThreadShortage.attempt("handshakes of TLS", () -> line.execute(turn))
+                && !line.getQueue().contains(turn)) {
+            // It waits for the thread of another handshake, or until its connection ends.
+            line.getQueue().add(turn);
+        }
         return () -> line.remove(turn);
     }
 }

@@ -4,8 +4,11 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.threads.ThreadShortage;
+import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.nio.channels.DatagramChannel;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +55,7 @@ final class InterfaceWatch implements AutoCloseable {
         look();
         if (!current.equals(Optional.of(HostInterface.LOOPBACK))) {
             thread.setDaemon(true);
-            thread.start();
+            ThreadShortage.startWhenPossible(thread);
         }
     }
 
@@ -82,11 +85,23 @@ final class InterfaceWatch implements AutoCloseable {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(Math.max(INTERVAL_NS, Math.min(REST_FACTOR * workedNs, INTERVAL_MAX_NS)));
                 final long beganNs = System.nanoTime();
-                look();
+                if (hasDescriptor()) {
+                    look();
+                }
                 workedNs = System.nanoTime() - beganNs;
             }
         } catch (final InterruptedException closed) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Without one the list of interfaces is empty, although all are still there. */
+    private static boolean hasDescriptor() {
+        try {
+            DatagramChannel.open().close();
+            return true;
+        } catch (final IOException none) {
+            return false;
         }
     }
 

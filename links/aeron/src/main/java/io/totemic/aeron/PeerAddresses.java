@@ -7,6 +7,7 @@ package io.totemic.aeron;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.Shown;
+import io.totemic.threads.ThreadShortage;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -185,7 +186,7 @@ final class PeerAddresses implements AutoCloseable {
         if (isToBeContinued()) {
             lookups = new Thread(this::lookUpAgainAndAgain, "totemic-names-" + entries[self].node);
             lookups.setDaemon(true);
-            lookups.start();
+            ThreadShortage.startWhenPossible(lookups);
         }
     }
 

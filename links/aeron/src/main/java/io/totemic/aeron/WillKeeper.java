@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.threads.ThreadShortage;
 import io.totemic.totem.link.LastWill;
 import java.io.File;
 import java.io.IOException;
@@ -126,7 +127,10 @@ final class WillKeeper {
         process = null;
         if (!isDismissed) {
             warn(reason + "; trying again in " + delayS + " s");
-            CompletableFuture.delayedExecutor(delayS, TimeUnit.SECONDS).execute(() -> launch(shell));
+            final Thread launcher = new Thread(() -> launch(shell), "totemic-last-will");
+            launcher.setDaemon(true);
+            CompletableFuture.delayedExecutor(delayS, TimeUnit.SECONDS, Runnable::run)
+                    .execute(() -> ThreadShortage.startWhenPossible(launcher));
         }
     }
 
