@@ -46,8 +46,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Twice totemic.replicas.hand-over, for the locks of clients and then for the states, and a margin.
-      terminationGracePeriodSeconds: 60
+      # 35 s for clients to move, twice totemic.replicas.hand-over for their locks and the states, and a margin.
+      terminationGracePeriodSeconds: 100
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001

@@ -24,6 +24,7 @@ import io.totemic.settings.NodeSettings;
 import io.totemic.spi.NodeResources;
 import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StoredState;
+import io.totemic.threads.ThreadShortage;
 import io.totemic.totem.keys.FileKeyStore;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.Transport;
@@ -63,11 +64,15 @@ record NodeLaunch(
         final NodeId self = totemic.self();
         TotemSettingsLog.log(config.totem());
         JvmFlags.adviseOnCounters();
+        ThreadShortage.startTimer();
+        OwnProps.keepThreads(system, "totemic.blocking-dispatcher");
         final long heapBytes = Runtime.getRuntime().maxMemory();
         resources.budget().configure(system.settings().config(), heapBytes);
         final long clientBytes = journal.host().clients().usage().limitBytes();
         final var shares = new HeapShares(heapBytes, resources.budget().use().limitBytes(), clientBytes);
         NodeLoggers.get("totemic.MAIN").info("This is Totemic {}. {}", ThisBuild.text(), shares.sentence());
+        // Pacemaker's test lab waits for the first two words.
+        TOTEM.info("Initializing transport (Aeron UDP).");
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(

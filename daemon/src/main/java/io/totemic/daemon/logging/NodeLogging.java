@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.logging;
 
-import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -67,7 +66,7 @@ public final class NodeLogging {
     private final Appender<ILoggingEvent> standardError;
     private final Map<Appender<ILoggingEvent>, QueuedAppender> queues = new ConcurrentHashMap<>();
     private final Map<Path, LogfileAppender> logfiles = new TreeMap<>();
-    private final Map<SyslogFacility, AsyncAppender> syslogs = new EnumMap<>(SyslogFacility.class);
+    private final Map<SyslogFacility, SystemLogAppender> syslogs = new EnumMap<>(SyslogFacility.class);
     private FlightRecorder recorder;
 
     private NodeLogging(
@@ -186,7 +185,6 @@ public final class NodeLogging {
     public static void end() {
         if (current != null) {
             current.queues.values().forEach(QueuedAppender::flush);
-            current.syslogs.values().forEach(AsyncAppender::stop);
         }
     }
 
@@ -267,8 +265,8 @@ public final class NodeLogging {
                     logger,
                     targets,
                     syslog.priority(),
-                    syslogs.computeIfAbsent(
-                            syslog.facility(), facility -> SystemLogAppender.started(context, facility, layout)));
+                    queued(syslogs.computeIfAbsent(
+                            syslog.facility(), facility -> SystemLogAppender.started(context, facility, layout))));
         }
     }
 

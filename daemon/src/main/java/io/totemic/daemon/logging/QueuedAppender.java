@@ -26,6 +26,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         this.target = target;
         queue = new LogQueue(warning -> target.doAppend(
                 new LoggingEvent(null, context.getLogger("totemic.MAIN"), Level.WARN, warning, null, null)));
+        queue.keepThread(true);
         setContext(context);
         setName(target.getName());
         start();
@@ -49,6 +50,7 @@ final class QueuedAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     public void stop() {
         super.stop();
         queue.add(target::stop);
+        queue.keepThread(false);
         flush();
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.logging;
 
-import ch.qos.logback.classic.AsyncAppender;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.Context;
@@ -13,8 +12,6 @@ import io.totemic.ipc.linux.SystemLog;
 
 /** Sends lines to the system log in Corosync's format, without the parts that syslog adds itself. */
 final class SystemLogAppender extends AppenderBase<ILoggingEvent> {
-
-    private static final int WAITING_LINES = 1024;
 
     private final SyslogFacility facility;
     private final CorosyncLayout layout;
@@ -25,20 +22,12 @@ final class SystemLogAppender extends AppenderBase<ILoggingEvent> {
         this.layout = layout;
     }
 
-    /**
-     * An appender with its own thread, because no protocol actor may wait for syslog. If syslog does not keep up, lines
-     * are lost.
-     */
-    static AsyncAppender started(final Context context, final SyslogFacility facility, final CorosyncLayout layout) {
-        final SystemLogAppender direct = new SystemLogAppender(facility, layout);
-        direct.setContext(context);
-        direct.start();
-        final AsyncAppender appender = new AsyncAppender();
+    /** An appender that may wait for syslog. */
+    static SystemLogAppender started(
+            final Context context, final SyslogFacility facility, final CorosyncLayout layout) {
+        final SystemLogAppender appender = new SystemLogAppender(facility, layout);
         appender.setContext(context);
         appender.setName("syslog " + facility);
-        appender.setQueueSize(WAITING_LINES);
-        appender.setNeverBlock(true);
-        appender.addAppender(direct);
         appender.start();
         return appender;
     }

@@ -10,11 +10,13 @@ import io.totemic.config.WrittenKeys;
 import io.totemic.daemon.host.TrustedPath;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.ExitStatus;
+import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.ipc.CorosyncClients;
 import io.totemic.ipc.NodeControl;
 import io.totemic.ipc.ServedConfiguration;
 import io.totemic.log.NodeLoggers;
+import io.totemic.threads.ThreadShortage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -124,7 +126,7 @@ final class ClientService {
         @Override
         public void logDebugLines(final boolean isOn) {
             isDebugging = isOn;
-            new Thread(this::changeLog, "totemic-debug").start();
+            ThreadShortage.startWhenPossible(new Thread(this::changeLog, "totemic-debug"));
         }
 
         private synchronized void changeLog() {
@@ -138,8 +140,7 @@ final class ClientService {
 
         @Override
         public void shutDown() {
-            // The shutdown hook leaves the ring. The client loop must not wait for it.
-            new Thread(() -> System.exit(ExitStatus.OK), "totemic-shutdown").start();
+            ShutdownSignal.request();
         }
 
         @Override

@@ -6,6 +6,7 @@ package io.totemic.daemon.node;
 
 import io.totemic.Instrumentation;
 import io.totemic.Totemic;
+import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
@@ -40,7 +41,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -164,9 +165,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             throws StartFailure, InterruptedException {
         final ClusterConfig config = edition.config();
         announce(config, self);
-        if (service != null) {
-            ServiceProcess.begin(service);
-        }
+        final boolean isLocked = service != null && ServiceProcess.begin(service);
         HangupSignal.watch(NodeLogging::reopen);
         final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
         final AtomicReference<RunningNode> running = new AtomicReference<>();
@@ -175,9 +174,11 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         if (service != null) {
             ShutdownSignal.endLikeCorosync(MAIN::warn);
         }
+        signal.standBy();
         final ReloadableFile file = new ReloadableFile(configFile, edition);
         file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
         final CompletableFuture<String> unserved = new CompletableFuture<>();
+        final CompletableFuture<Void> equipped = new CompletableFuture<>();
         try {
             running.set(RunningNode.start(
                     config,
@@ -187,6 +188,9 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                     (system, totemic) -> {
                         file.change(totemic);
                         serveClients(system, totemic, config, file, isForClients, unserved);
+                        CompletableFuture.allOf(
+                                        unserved, Readiness.of(system, totemic).toCompletableFuture(), equipped)
+                                .thenRun(new ServiceProcess(System.getenv())::reportReady);
                     }));
             if (isForClients && !unserved.join().isEmpty()) {
                 running.get().stop();
@@ -195,6 +199,11 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             if (!config.system().isKeeper()) {
                 Voter.start(running.get().totemic());
             }
+            watchdog.start(running.get().system(), running.get().totemic());
+            if (isLocked) {
+                ServiceProcess.keepCode(config);
+            }
+            equipped.complete(null);
             runUntilEnd(running.get(), watchdog, file);
             // Only after a signal does a node terminate without a failure. The thread of the signal ends the process.
             Thread.currentThread().join(ENDING_BY_SIGNAL_MS);
@@ -241,6 +250,8 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             final NodeTrace trace,
             final FlightRecorder recorder) {
         MAIN.info("Node was shut down by a signal");
+        // Pacemaker's test lab waits for these words.
+        NodeLoggers.get("totemic.SERV").info("Unloading all Corosync service engines.");
         watchdog.stop();
         final RunningNode node = running.get();
         if (node != null) {
@@ -262,19 +273,17 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         if (isForClients) {
             NodeServices.of(totemic).journal().host().requireClients();
         }
-        final CompletionStage<String> served = ClientService.serve(system, totemic, config, file);
-        served.thenAccept(unserved::complete);
-        served.thenCombine(Readiness.of(system, totemic), (hindrance, ready) -> ready)
-                .thenRun(new ServiceProcess(System.getenv())::reportReady);
+        ClientService.serve(system, totemic, config, file).thenAccept(unserved::complete);
     }
 
     private static void runUntilEnd(final RunningNode node, final WatchdogService watchdog, final ReloadableFile file)
             throws StartFailure, InterruptedException {
-        watchdog.start(node.system(), node.totemic());
+
         MAIN.info("HTTP on {}", node.httpUrl());
         node.httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
         final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();
-        file.whenOutdated().thenRunAsync(watchdog::stop).thenRunAsync(node::stop);
+        final Executor blocking = node.system().dispatchers().lookup(OwnProps.BLOCKING);
+        file.whenOutdated().thenRunAsync(watchdog::stop, blocking).thenRunAsync(node::stop, blocking);
         node.awaitEnd();
         if (outdated.isDone()) {
             throw new StartFailure(ExitStatus.CONFIGURATION, outdated.join());

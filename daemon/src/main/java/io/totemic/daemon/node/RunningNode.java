@@ -10,6 +10,7 @@ import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.calls.NodeUsers;
+import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.KeySource;
@@ -27,6 +28,7 @@ import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -44,12 +46,21 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class RunningNode {
 
     private static final long SLOW_START_S = 30;
-    private static final long STOP_DEADLINE_S = 10;
+    static final long STOP_DEADLINE_S = 10;
+    static final long DISMISSAL_DEADLINE_S = Gateway.DISMISSED_WITHIN.toSeconds() + 2;
+
+    /** With that for files, which the node starts itself, these are all that a daemon uses. */
+    private static final List<String> DISPATCHERS = List.of(
+            "pekko.actor.default-blocking-io-dispatcher",
+            "totemic.callback-dispatcher",
+            "totemic.replica-dispatcher",
+            "totemic.snapshot-dispatcher");
 
     private final ActorSystem<Void> system;
     private final Totemic totemic;
     private final InetSocketAddress httpAddress;
     private final ManagementServer server;
+    private final CompletableFuture<Done> ended = new CompletableFuture<>();
 
     private RunningNode(
             final ActorSystem<Void> system,
@@ -60,6 +71,21 @@ public final class RunningNode {
         this.totemic = totemic;
         this.httpAddress = httpAddress;
         this.server = server;
+        totemic.whenTerminated().whenComplete((done, failure) -> {
+            if (failure == null) {
+                ended.complete(done);
+            } else {
+                ended.completeExceptionally(failure);
+            }
+        });
+        // After a fatal error Pekko begins an orderly shutdown, which may wait for the very thread that has died.
+        CoordinatedShutdown.get(system)
+                .addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "totemic-failure", () -> {
+                    if (!isStopping()) {
+                        ended.complete(Done.getInstance());
+                    }
+                    return CompletableFuture.completedFuture(Done.getInstance());
+                });
     }
 
     /**
@@ -119,6 +145,7 @@ public final class RunningNode {
                 "totemic",
                 BootstrapSetup.create(systemConfig(loader)).withClassloader(loader));
         try {
+            DISPATCHERS.forEach(dispatcher -> OwnProps.keepThreads(system, dispatcher));
             final Totemic totemic = Totemic.get(system);
             final ManagementServer server =
                     new ManagementServer(system, totemic, config, new ServedKeyMap(system), http);
@@ -200,7 +227,7 @@ public final class RunningNode {
      */
     public void awaitEnd() throws StartFailure, InterruptedException {
         try {
-            totemic.whenTerminated().toCompletableFuture().get();
+            ended.get();
         } catch (final ExecutionException failed) {
             if (failed.getCause() instanceof StateFileException) {
                 throw StartFailure.of(failed);
@@ -208,13 +235,16 @@ public final class RunningNode {
             throw new StartFailure(
                     ExitStatus.FATAL, "FATAL: the node has failed and left the ring: " + failed.getCause());
         }
-        final boolean isStopped = CoordinatedShutdown.get(system)
+        if (!isStopping()) {
+            throw new StartFailure(ExitStatus.FATAL, "FATAL: the actor system of the node has ended after an error");
+        }
+    }
+
+    private boolean isStopping() {
+        return CoordinatedShutdown.get(system)
                 .getShutdownReason()
                 .filter(CoordinatedShutdown.jvmExitReason()::equals)
                 .isPresent();
-        if (!isStopped) {
-            throw new StartFailure(ExitStatus.FATAL, "FATAL: the actor system of the node has ended after an error");
-        }
     }
 
     /**
@@ -223,7 +253,7 @@ public final class RunningNode {
      */
     public void stop() {
         try {
-            completed(server.dismissClients(), Gateway.DISMISSED_WITHIN.toSeconds() + 2);
+            completed(server.dismissClients(), DISMISSAL_DEADLINE_S);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } catch (final ExecutionException | TimeoutException unfinished) {

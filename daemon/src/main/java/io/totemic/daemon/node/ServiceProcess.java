@@ -4,10 +4,12 @@
  */
 package io.totemic.daemon.node;
 
+import io.totemic.config.ClusterConfig;
 import io.totemic.ipc.RunDirectory;
 import io.totemic.ipc.linux.NotificationSocket;
 import io.totemic.ipc.linux.ThisProcess;
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.crypto.CryptoModel;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,16 +40,29 @@ final class ServiceProcess {
 
     /**
      * Takes a directory in /run and a name that scripts look for, and keeps the memory of the process from being
-     * swapped out.
+     * swapped out. Returns whether it is locked.
      */
-    static void begin(final String name) {
+    static boolean begin(final String name) {
         RunDirectory.prepare()
                 .ifPresent(own -> System.setProperty(SharedFolder.RUN_DIRECTORY_PROPERTY, own.toString()));
         try {
             ThisProcess.rename(name);
             ThisProcess.lockMemory();
+            return true;
         } catch (final IOException | LinkageError refused) {
             MAIN.warn("This process cannot lock its memory, or take the name {}: {}", name, refused.getMessage());
+            return false;
+        }
+    }
+
+    /** For a process that has locked its memory: from now on, a disk that hangs does not hold up its ring. */
+    static void keepCode(final ClusterConfig config) {
+        try {
+            ResidentCode.load(config.protection().model() != CryptoModel.JDK);
+        } catch (final IOException unreadable) {
+            MAIN.warn(
+                    "This process cannot keep its code in memory, so a system disk that hangs can stop it: {}",
+                    unreadable.toString());
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.process;
 
+import io.totemic.async.DaemonThreads;
 import io.totemic.ipc.linux.QuitSignal;
 import io.totemic.ipc.linux.ThisProcess;
 import java.io.IOException;
@@ -19,26 +20,60 @@ import java.util.function.IntSupplier;
  */
 public final class ShutdownSignal {
 
-    private final AtomicBoolean isArmed = new AtomicBoolean(true);
+    /** The one that has its thread already; null if there is none. */
+    private static volatile ShutdownSignal standing;
 
-    private ShutdownSignal() {}
+    private final AtomicBoolean isArmed = new AtomicBoolean(true);
+    private final CountDownLatch requested = new CountDownLatch(1);
+    private final IntSupplier onSignal;
+
+    private ShutdownSignal(final IntSupplier onSignal) {
+        this.onSignal = Objects.requireNonNull(onSignal, "onSignal");
+    }
 
     /** Makes a signal run {@code onSignal} on a separate thread, and then end the process with the returned status. */
     public static ShutdownSignal watch(final IntSupplier onSignal) {
-        Objects.requireNonNull(onSignal, "onSignal");
-        final ShutdownSignal signal = new ShutdownSignal();
-        final Thread hook = new Thread(
-                () -> {
-                    if (signal.isArmed.getAndSet(false)) {
-                        final int status = onSignal.getAsInt();
-                        System.out.flush();
-                        System.err.flush();
-                        Runtime.getRuntime().halt(status);
-                    }
-                },
-                "totemic-signal");
-        Runtime.getRuntime().addShutdownHook(hook);
+        final ShutdownSignal signal = new ShutdownSignal(onSignal);
+        Runtime.getRuntime().addShutdownHook(new Thread(signal::end, "totemic-signal"));
         return signal;
+    }
+
+    private void end() {
+        if (isArmed.getAndSet(false)) {
+            final int status = onSignal.getAsInt();
+            System.out.flush();
+            System.err.flush();
+            Runtime.getRuntime().halt(status);
+        }
+    }
+
+    /**
+     * Starts the thread for the callback now, so that the process can end while its host has no thread to give. No
+     * shutdown hook runs then. Must come after {@link #endLikeCorosync}.
+     */
+    public void standBy() {
+        new DaemonThreads("totemic-shutdown").newThread(this::awaitRequest).start();
+        standing = this;
+        DirectSignal.replace("TERM", ShutdownSignal::request);
+        DirectSignal.replace("INT", ShutdownSignal::request);
+    }
+
+    private void awaitRequest() {
+        try {
+            requested.await();
+            end();
+        } catch (final InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ends the process as a signal does. Returns at once. */
+    public static void request() {
+        if (standing == null) {
+            new Thread(() -> System.exit(ExitStatus.OK), "totemic-shutdown").start();
+        } else {
+            standing.requested.countDown();
+        }
     }
 
     /**
@@ -48,14 +83,12 @@ public final class ShutdownSignal {
      * @param warnings is told if that is not possible
      */
     public static void endLikeCorosync(final Consumer<String> warnings) {
-        // The shutdown hooks must not run on the thread that hands out the signals.
-        final Runnable end = () -> new Thread(() -> System.exit(ExitStatus.OK), "totemic-shutdown").start();
         try {
-            if (!HangupSignal.watch("INT", end)) {
+            if (!HangupSignal.watch("INT", ShutdownSignal::request)) {
                 ThisProcess.heedInterrupts();
-                HangupSignal.watch("INT", end);
+                HangupSignal.watch("INT", ShutdownSignal::request);
             }
-            QuitSignal.watch(end);
+            QuitSignal.watch(ShutdownSignal::request);
         } catch (final IOException | LinkageError unavailable) {
             warnings.accept("SIGQUIT does not end this process, so use SIGTERM: " + unavailable.getMessage());
         }

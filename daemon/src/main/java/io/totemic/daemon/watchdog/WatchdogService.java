@@ -5,6 +5,7 @@
 package io.totemic.daemon.watchdog;
 
 import io.totemic.TotemicNode;
+import io.totemic.calls.OwnProps;
 import io.totemic.config.ResourcesConfig;
 import io.totemic.ipc.ServedKeys;
 import io.totemic.log.NodeLoggers;
@@ -19,7 +20,7 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** The watchdog service of a daemon. It costs nothing until a configuration asks for it. Safe from any thread. */
+/** The watchdog service of a daemon. It does nothing until a configuration asks for it. Safe from any thread. */
 public final class WatchdogService {
     /** A thread of its own: a slow device must not delay the ring, and a hung disk must not delay the feeding. */
     private static final String DISPATCHER = "totemic-watchdog-dispatcher";
@@ -41,6 +42,8 @@ public final class WatchdogService {
     public synchronized void start(final ActorSystem<?> nodeSystem, final TotemicNode started) {
         system = nodeSystem;
         node = started;
+        // A reload may ask for the watchdog when no thread can be had.
+        OwnProps.keepThreads(system, DISPATCHER);
         configure(config);
     }
 

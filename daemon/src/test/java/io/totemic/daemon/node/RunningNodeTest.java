@@ -24,13 +24,22 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node joins the ring before HTTP is served, but never without it. */
 class RunningNodeTest {
@@ -113,6 +122,46 @@ class RunningNodeTest {
             assertThat(port.isBound()).as("the link is closed").isTrue();
         }
         node.stop();
+    }
+
+    /** Regression: the process stayed, and kept its clients, for as long as Pekko's orderly shutdown hung. */
+    @Test
+    @Timeout(30)
+    void shouldEndAtOnceAfterAFatalErrorInAnyThreadOfPekko() throws Exception {
+        final RunningNode node = RunningNode.start(
+                LoneNode.config(directory, LoneNode.freeUdpPort()),
+                LoneNode.SELF,
+                ManagementSettings.at("127.0.0.1", freeTcpPort()),
+                Instrumentation.NONE);
+        final CompletableFuture<Done> hung = new CompletableFuture<>();
+        CoordinatedShutdown.get(node.system()).addTask(CoordinatedShutdown.PhaseServiceUnbind(), "hung", () -> hung);
+        node.system().executionContext().execute(() -> {
+            throw new OutOfMemoryError("unable to create native thread");
+        });
+
+        assertThatThrownBy(node::awaitEnd)
+                .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.exitStatus())
+                        .isEqualTo(ExitStatus.FATAL));
+        assertThat(node.totemic().whenTerminated().toCompletableFuture()).isNotDone();
+        hung.complete(Done.getInstance());
+        node.stop();
+    }
+
+    /** Regression: they killed a keeper after 60 s, although it allows itself more. */
+    @ParameterizedTest
+    @CsvSource({
+        "packaging/src/main/etc/corosync.service, TimeoutStopSec=",
+        "packaging/src/main/etc/init, STOP_SECONDS=",
+        "packaging/kubernetes/totemic.yaml, 'terminationGracePeriodSeconds: '",
+        "docs/operate/running.md, TimeoutStopSec="
+    })
+    void shouldBeGivenAllTheTimeThatItsStopMayTake(final String file, final String key) throws Exception {
+        final long handOverS =
+                ConfigFactory.load().getDuration("totemic.replicas.hand-over").toSeconds();
+        final Matcher limit = Pattern.compile(key + "(\\d+)").matcher(Files.readString(Path.of("..", file)));
+        assertThat(limit.find()).isTrue();
+        assertThat(Long.parseLong(limit.group(1)))
+                .isGreaterThan(RunningNode.DISMISSAL_DEADLINE_S + 2 * handOverS + RunningNode.STOP_DEADLINE_S);
     }
 
     private static void start(final ClusterConfig config, final int httpPort, final UnaryOperator<Links> around)
