@@ -25,6 +25,7 @@ import io.totemic.systemtests.people.StateUpgradeScenario;
 import io.totemic.systemtests.queues.QueueWorkerCommand;
 import io.totemic.systemtests.queues.QueuesScenario;
 import io.totemic.systemtests.roles.RolesScenario;
+import io.totemic.systemtests.shortages.ShortagesScenario;
 import io.totemic.systemtests.sick.ClockStepScenario;
 import io.totemic.systemtests.sick.DisksScenario;
 import io.totemic.systemtests.sick.IdleLinksScenario;
@@ -82,6 +83,7 @@ import picocli.CommandLine.Command;
             RestartScenario.class,
             RolesScenario.class,
             RollingScenario.class,
+            ShortagesScenario.class,
             SoakScenario.class,
             SpareLinkScenario.class,
             StallScenario.class,
