@@ -26,10 +26,19 @@ final class LoopIdle {
      */
     static final long SLEEP = -2;
 
+    /** A yield that lasts so long has gone to a thread that keeps its core for a whole time slice. */
+    private static final long COSTLY_YIELD_NS = 500_000L;
+
+    /** After a costly yield, the loop does without for so many times as long. */
+    private static final int REST_FACTOR = 200;
+
+    private static final long REST_MAX_NS = 2_000_000_000L;
+
     private RingLoopSettings settings;
     private long activeUntilNs;
     private long dataUntilNs;
     private long parkNs;
+    private long noYieldsUntilNs;
     private int emptyTurns;
 
     LoopIdle(final RingLoopSettings settings) {
@@ -52,6 +61,13 @@ final class LoopIdle {
     void onOther(final long nowNs) {
         startOver();
         activeUntilNs = Math.max(activeUntilNs, nowNs + settings.activeAfterOtherNs());
+    }
+
+    /** A yield that began at {@code beganNs} has ended. */
+    void onYielded(final long beganNs, final long nowNs) {
+        if (nowNs - beganNs >= COSTLY_YIELD_NS) {
+            noYieldsUntilNs = nowNs + Math.min(REST_MAX_NS, REST_FACTOR * (nowNs - beganNs));
+        }
     }
 
     /**
@@ -81,7 +97,7 @@ final class LoopIdle {
     private long waiting(final long nowNs) {
         // On a busy host, Linux charges a thread that yields for the rest of its time slice. A loop that yielded after
         // each pulse would therefore wait for its turn like one that never sleeps.
-        if (nowNs >= dataUntilNs || emptyTurns >= settings.yieldsPerBackoff()) {
+        if (nowNs >= dataUntilNs || nowNs < noYieldsUntilNs || emptyTurns >= settings.yieldsPerBackoff()) {
             return SLEEP;
         }
         emptyTurns++;

@@ -429,6 +429,7 @@ public final class RingLoop extends AbstractExecutorService implements RingTime,
         expectedTurnNs = nowNs;
         if (waitNs == LoopIdle.YIELD) {
             Thread.yield();
+            idle.onYielded(nowNs, System.nanoTime() - originNs);
         } else if (waitNs != LoopIdle.SPIN) {
             final long toAlarmNs = heldTurns > 0 ? Long.MAX_VALUE : alarms.earliestNs() - nowNs;
             if (toAlarmNs <= 0 || (waitNs == LoopIdle.SLEEP && sleep(Math.min(settings.maxSleepNs(), toAlarmNs)))) {

@@ -499,6 +499,22 @@ final class RingLoopTest {
         assertThat(parking.nextWaitNs(false, 2)).isEqualTo(1_000);
     }
 
+    /** Regression: beside busy programs each yield cost a time slice, and a call took three times as long. */
+    @Test
+    void shouldDoWithoutYieldsForAWhileAfterOneHasGoneToABusyThread() {
+        final LoopIdle idle = new LoopIdle(RingLoopSettings.DEFAULT);
+        idle.onData(0);
+        idle.onYielded(0, 50_000);
+        assertThat(idle.nextWaitNs(false, 50_000)).isEqualTo(LoopIdle.YIELD);
+
+        idle.onYielded(50_000, 3_000_000);
+        idle.onData(500_000_000);
+        assertThat(idle.nextWaitNs(false, 500_000_000)).isEqualTo(LoopIdle.SLEEP);
+
+        idle.onData(1_000_000_000);
+        assertThat(idle.nextWaitNs(false, 1_000_000_000)).isEqualTo(LoopIdle.YIELD);
+    }
+
     private void onLoop(final Runnable task) {
         final CompletableFuture<Void> done = new CompletableFuture<>();
         loop.execute(() -> {
