@@ -92,6 +92,7 @@ final class HealthKeeper {
             return Deadlines.NONE;
         }
         check.onRing(outline(), nowNs);
+        check.onJudgingDirection(fsm.sharedCapabilities().ofRing().has(Capability.THIRD_EDITION));
         final long bansNs = fsm.exclusions().onTime(nowNs, effects);
         if (!settings.capabilities().has(Capability.BEACONS)) {
             effects.drainTo(this::apply);

@@ -152,7 +152,10 @@ public enum Capability {
      * Maps and queues store a limit, topics give up events when memory is short, and one command can count many ticks.
      */
     UPKEEP(41),
-    /** What release 0.6 adds: queues outlast an outage of their handlers, and maps sweep the fences of past locks. */
+    /**
+     * What release 0.6 adds: queues outlast an outage of their handlers, maps sweep the fences of past locks, and the
+     * receiving end of a broken path is blamed.
+     */
     THIRD_EDITION(42);
 
     private final int number;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
 /**
  * What this node and its witnesses find at one moment, and who is to blame by that.
@@ -19,13 +20,15 @@ import java.util.TreeMap;
  * @param reports the findings of this node, and of each witness: a node that answers this one in time on all streams
  * @param confessions what nodes say of themselves, including nodes that are no witnesses
  * @param stuckAt the aru of each node that says that it misses a message
+ * @param hearsWorse whether the first of two other witnesses misses far more beacons of the second than the reverse
  */
 record Evidence(
         NodeId self,
         RingOutline ring,
         SortedMap<NodeId, SortedMap<NodeId, Symptom>> reports,
         SortedMap<NodeId, Symptom> confessions,
-        SortedMap<NodeId, Integer> stuckAt) {
+        SortedMap<NodeId, Integer> stuckAt,
+        BiPredicate<NodeId, NodeId> hearsWorse) {
 
     /** Whether a ring with such a node is slow or unsteady, but still better than none. */
     static boolean isTolerable(final Symptom symptom) {
@@ -116,7 +119,10 @@ record Evidence(
         return strangers;
     }
 
-    /** If some pairs of candidates do not reach each other, the one node without which all do. Of two, the higher. */
+    /**
+     * If some pairs of candidates do not reach each other, the one node without which all do. Of two, the one that does
+     * not receive, because a full port may drop the frames of only one sender. Otherwise the higher.
+     */
     private SortedMap<NodeId, Symptom> endOfAllBrokenPaths() {
         final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
         boolean isFirst = true;
@@ -134,9 +140,12 @@ record Evidence(
             }
         }
         // An end of a broken path cannot tell whether it is itself to blame, so a third node decides.
-        return ends.isEmpty() || ends.containsKey(self) || !canSpare(NodeSet.of(ends.lastKey()))
-                ? new TreeMap<>()
-                : new TreeMap<>(ends.tailMap(ends.lastKey()));
+        if (ends.isEmpty() || ends.containsKey(self)) {
+            return new TreeMap<>();
+        }
+        final NodeId culprit = hearsWorse.test(ends.firstKey(), ends.lastKey()) ? ends.firstKey() : ends.lastKey();
+        ends.keySet().removeIf(node -> !node.equals(culprit) || !canSpare(NodeSet.of(node)));
+        return ends;
     }
 
     /**

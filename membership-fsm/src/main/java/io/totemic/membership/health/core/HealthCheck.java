@@ -45,6 +45,7 @@ public final class HealthCheck {
     }
 
     private static final long INTERVAL_MIN_NS = 10_000_000L;
+    private static final long PHASES_APART_NS = 1_000_000L;
 
     private final NodeId self;
     private final TreeMap<NodeId, PeerHealth> peers = new TreeMap<>();
@@ -59,6 +60,7 @@ public final class HealthCheck {
     private long witnessUntilNs = PeerHealth.NEVER_NS;
     private long beaconNs;
     private int beaconsSent;
+    private boolean judgesDirection;
     private NodeSet suspected = NodeSet.EMPTY;
     private long suspectedSinceNs;
     private NodeSet witnesses = NodeSet.EMPTY;
@@ -83,6 +85,11 @@ public final class HealthCheck {
     public void onTimers(final HealthTimers changed) {
         timers = changed;
         exclusions.onTimers(changed);
+    }
+
+    /** Sets whether all members blame the receiving end of a broken path. Otherwise both ends could be excluded. */
+    public void onJudgingDirection(final boolean isShared) {
+        judgesDirection = isShared;
     }
 
     /** The membership protocol has made a step. */
@@ -165,7 +172,7 @@ public final class HealthCheck {
             return Math.min(examinationNs(), mayAsk() ? own.diskDeadlineNs(timers) : Deadlines.NONE);
         }
         if (state == State.QUIET) {
-            beaconNs = nowNs;
+            beaconNs = nowNs + phaseNs();
         }
         state = next;
         if (state == State.EXAMINING) {
@@ -186,6 +193,14 @@ public final class HealthCheck {
             judge(nowNs, out);
         }
         return beaconNs;
+    }
+
+    /** All nodes answer the same beacon. If they kept in step, a full port would always drop those of the same node. */
+    private long phaseNs() {
+        final long lower = ring.peers().asList().stream()
+                .filter(node -> node.compareTo(self) < 0)
+                .count();
+        return lower * PHASES_APART_NS % INTERVAL_MIN_NS;
     }
 
     /** A node with shorter timers would take the usual interval of this one for loss. */
@@ -380,7 +395,12 @@ public final class HealthCheck {
                         node, node.equals(self) ? own.aru() : peers.get(node).aru());
             }
         });
-        return new Evidence(self, ring, reports, confessions, stuckAt);
+        return new Evidence(self, ring, reports, confessions, stuckAt, this::hearsWorse);
+    }
+
+    private boolean hearsWorse(final NodeId one, final NodeId other) {
+        return judgesDirection
+                && peers.get(one).missedFrom(other) > 2 * peers.get(other).missedFrom(one);
     }
 
     /** What this node itself finds wrong with a peer. */

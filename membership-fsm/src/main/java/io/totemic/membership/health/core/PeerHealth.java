@@ -31,6 +31,9 @@ final class PeerHealth {
         private long receivedNs = NEVER_NS;
         private int confirmedStampMs;
 
+        /** What the last beacon says of the beacons of all nodes. */
+        private List<Beacon.Receipt> receipts = List.of();
+
         /** When the peer last confirmed a new beacon, and when it last did so in time. */
         private long answeredNs = NEVER_NS;
 
@@ -76,6 +79,7 @@ final class PeerHealth {
         path.receivedNumber = beacon.number();
         path.receivedStampMs = beacon.stampMs();
         path.receivedNs = nowNs;
+        path.receipts = beacon.receipts();
         report = beacon.findings();
         aru = beacon.aru();
         wantedIntervalNs = beacon.intervalMs() * NS_PER_MS;
@@ -177,6 +181,17 @@ final class PeerHealth {
 
     boolean isHeard(final long withinNs, final long nowNs) {
         return nowNs - latest(path -> path.receivedNs) < withinNs;
+    }
+
+    /** How many beacons of another node the peer has missed. A stream on which it gets none outweighs all gaps. */
+    long missedFrom(final NodeId sender) {
+        return paths.values().stream()
+                .mapToLong(path -> path.receipts.stream()
+                        .filter(receipt -> receipt.node().equals(sender))
+                        .mapToLong(Beacon.Receipt::gaps)
+                        .findAny()
+                        .orElse(Integer.MAX_VALUE))
+                .sum();
     }
 
     /** The findings in the peer's last beacon. */

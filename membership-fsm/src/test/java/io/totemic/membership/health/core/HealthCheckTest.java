@@ -65,6 +65,8 @@ class HealthCheckTest {
             all nodes are late          | 12345>12345:ALL:200           | -
             two nodes are sick          | 123>4:DATA:lost 5>123:ALL:500 | 4 DATA_LOST, 5 LATE
             one path is broken          | 2>4:TOKEN:lost                | 4 TOKENS_LOST
+            the lower end does not hear | 4>2:TOKEN:lost                | 2 TOKENS_LOST
+            neither end hears the other | 2>4:TOKEN:lost 4>2:TOKEN:lost | 4 TOKENS_LOST
             two paths have one end      | 2>34:TOKEN:lost               | 2 TOKENS_LOST
             two unrelated paths         | 1>2:TOKEN:lost 3>4:TOKEN:lost | 2 TOKENS_LOST, 4 TOKENS_LOST
             """)
@@ -76,6 +78,30 @@ class HealthCheckTest {
         run(1400);
 
         assertThat(verdicts.isEmpty() ? "-" : String.join(", ", verdicts)).isEqualTo(excluded);
+    }
+
+    @Test
+    void shouldSendTheBeaconsOfNoTwoNodesAtOnce() {
+        begin("-");
+        run(1000);
+        for (int step = 0; step < 200; step++) {
+            run(1);
+            assertThat(network.values())
+                    .allMatch(arrivals -> arrivals.stream()
+                                    .map(each -> each.beacon().sender())
+                                    .distinct()
+                                    .count()
+                            <= 1);
+        }
+    }
+
+    /** An older build blames the higher end, so both would be excluded. */
+    @Test
+    void shouldBlameTheHigherEndOfAPathBesideAnOlderBuild() {
+        begin("4>2:TOKEN:lost");
+        checks.values().forEach(check -> check.onJudgingDirection(false));
+        run(2500);
+        assertThat(verdicts).containsExactly("4 TOKENS_LOST");
     }
 
     @Test
@@ -229,8 +255,8 @@ class HealthCheckTest {
         members = nodes("1234");
         strangers = NodeSet.of(joining);
 
-        final Evidence evidence =
-                new Evidence(NodeId.of(2), outline(NodeId.of(2)), reports, new TreeMap<>(), new TreeMap<>());
+        final Evidence evidence = new Evidence(
+                NodeId.of(2), outline(NodeId.of(2)), reports, new TreeMap<>(), new TreeMap<>(), (one, other) -> false);
 
         assertThat(NodeSet.copyOf(evidence.suspected().keySet())).isEqualTo(nodes(suspected));
     }
@@ -289,6 +315,7 @@ class HealthCheckTest {
                     node,
                     new HealthCheck(
                             node, timers(900), outline(node), exclusions.computeIfAbsent(node, Exclusions::new)));
+            checks.get(node).onJudgingDirection(true);
             checks.get(node).onStalled(0);
         }
     }

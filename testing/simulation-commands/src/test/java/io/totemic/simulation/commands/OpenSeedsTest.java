@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each open seed must still show its fault, so that no change can hide a fault without anybody noticing. */
 final class OpenSeedsTest {
 
-    private static final Map<String, LongFunction<List<String>>> FIXED_SCENARIOS =
-            Map.of("fixed:two-sick-of-five", TwoSickOfFive::violationsFrom);
+    /** By their kinds, which begin with {@code fixed:}. */
+    private static final Map<String, LongFunction<List<String>>> FIXED_SCENARIOS = Map.of();
 
     private static void assertStillFails(final OpenSeed open) {
         final Map<String, LongFunction<List<String>>> kinds = new HashMap<>(FIXED_SCENARIOS);

@@ -51,8 +51,10 @@ public enum Sickness {
     /** Beacons are shorter than this, and writes are longer. */
     public static final int SHORT_FRAME_BYTES = 300;
 
-    private static final int DELAY_MAX_MS = 3000;
-    private static final int SLOW_WRITE_MAX_MS = 8000;
+    private record Limits(int delayMs, int lossPerMille, int writeMs) {}
+
+    private static final Limits SEVERE = new Limits(3000, 950, 8000);
+    private static final Limits MILD = new Limits(300, 200, 800);
 
     /**
      * Makes the node sick, in a way that the seed varies.
@@ -60,16 +62,25 @@ public enum Sickness {
      * @param hang how long a hung write takes
      */
     public Course inflict(final SimulatedCluster cluster, final NodeId node, final Duration hang) {
+        return inflict(cluster, node, hang, SEVERE);
+    }
+
+    /** The same with a delay or a loss near those that a ring tolerates. No write hangs. */
+    public Course inflictMildly(final SimulatedCluster cluster, final NodeId node) {
+        return inflict(cluster, node, Duration.ZERO, MILD);
+    }
+
+    private Course inflict(final SimulatedCluster cluster, final NodeId node, final Duration hang, final Limits most) {
         final SplittableRandom random = cluster.random();
         final LinkConditions lost = LinkConditions.CALM.losing(1000);
         final List<FrameStream> all = List.of(FrameStream.values());
         final Course how =
                 switch (this) {
-                    case LATE_LINK -> delay(cluster, node, all);
-                    case LATE_STREAM -> delay(cluster, node, List.of(all.get(random.nextInt(all.size()))));
+                    case LATE_LINK -> delay(cluster, node, all, most);
+                    case LATE_STREAM -> delay(cluster, node, List.of(all.get(random.nextInt(all.size()))), most);
                     case LOST_DATA -> degrade(cluster, node, List.of(FrameStream.DATA), lost);
                     case LOSSY_LINK -> {
-                        final int perMille = random.nextInt(50, 950);
+                        final int perMille = random.nextInt(50, most.lossPerMille);
                         final Course course = degrade(cluster, node, all, LinkConditions.CALM.losing(perMille));
                         yield new Course(perMille + " of 1000 frames, " + course.description, Duration.ZERO);
                     }
@@ -94,7 +105,7 @@ public enum Sickness {
                     case CUT_OFF -> degrade(cluster, node, all, lost);
                     case HUNG_DISK -> slowDisk(cluster, node, hang);
                     case SLOW_DISK ->
-                        slowDisk(cluster, node, Duration.ofMillis(spread(random, DELAY_MIN_MS, SLOW_WRITE_MAX_MS)));
+                        slowDisk(cluster, node, Duration.ofMillis(spread(random, DELAY_MIN_MS, most.writeMs)));
                     case BLOCKED_REPLICAS -> {
                         cluster.blockReplicas(node.value());
                         yield new Course("their thread stands still", Duration.ZERO);
@@ -117,8 +128,9 @@ public enum Sickness {
         return this == LOST_DATA || this == LOST_TOKENS || this == LOST_CONTROL;
     }
 
-    private static Course delay(final SimulatedCluster cluster, final NodeId node, final List<FrameStream> streams) {
-        final Duration delay = Duration.ofMillis(spread(cluster.random(), DELAY_MIN_MS, DELAY_MAX_MS));
+    private static Course delay(
+            final SimulatedCluster cluster, final NodeId node, final List<FrameStream> streams, final Limits most) {
+        final Duration delay = Duration.ofMillis(spread(cluster.random(), DELAY_MIN_MS, most.delayMs));
         final Course course = degrade(cluster, node, streams, LinkConditions.CALM.delaying(delay.toNanos(), 500_000L));
         return new Course(delay.toMillis() + " ms, " + course.description, course.delay);
     }

@@ -66,7 +66,9 @@ public enum HistoryKind {
     LARGE_LOCK_TABLE(cluster -> new LargeLockHistory(cluster)),
 
     /** A map on a healthy majority, which must serve while the other nodes stay sick. */
-    SICK(SickHistory::new),
+    SICK(cluster -> new SickHistory(cluster, false)),
+    /** The same with two nodes whose faults are mild, so that each of them alone might stay a member. */
+    SICK_PAIRS(cluster -> new SickHistory(cluster, true)),
     /** A replicated state on nodes that are restarted one after another: what was answered as done must not be lost. */
     ROLLING_RESTARTS(cluster -> new RollingRestarts(cluster)),
 

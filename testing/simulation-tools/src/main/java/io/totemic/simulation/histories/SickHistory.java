@@ -52,6 +52,15 @@ final class SickHistory implements History {
     private static final Duration RETURN = Duration.ofMinutes(3);
     private static final Duration NAMED_WITHIN = Duration.ofMinutes(1);
 
+    /** A node with one of these may stay a member. A congested port shows only beside others, so it comes twice. */
+    private static final List<Sickness> MILD = List.of(
+            Sickness.CONGESTED_PORT,
+            Sickness.CONGESTED_PORT,
+            Sickness.LATE_LINK,
+            Sickness.LATE_STREAM,
+            Sickness.LOSSY_LINK,
+            Sickness.SLOW_DISK);
+
     /** What else happens while the minority is sick. Each forces a new ring. */
     private enum Event {
         NOTHING,
@@ -62,6 +71,7 @@ final class SickHistory implements History {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
+    private final boolean hasMildPair;
     private final boolean hasSilence;
     private final boolean hasDefaultTimers;
     private final TreeMap<NodeId, Sickness> sick = new TreeMap<>();
@@ -79,8 +89,9 @@ final class SickHistory implements History {
     private Event event = Event.NOTHING;
 
     /** For this cluster, in which all nodes are down. */
-    SickHistory(final SimulatedCluster cluster) {
+    SickHistory(final SimulatedCluster cluster, final boolean hasMildPair) {
         this.cluster = cluster;
+        this.hasMildPair = hasMildPair;
         random = cluster.random();
         hasSilence = random.nextInt(4) > 0;
         hasDefaultTimers = random.nextInt(3) > 0;
@@ -102,7 +113,7 @@ final class SickHistory implements History {
         if (hasDefaultTimers) {
             keys.putAll(Map.of("token", "3000", "token_coefficient", "650"));
         }
-        if (hasDefaultTimers && (!hasSilence || Variation.hasLongFrames(cluster.seed()))) {
+        if (hasDefaultTimers && (!hasSilence || hasMildPair || Variation.hasLongFrames(cluster.seed()))) {
             keys.put("netmtu", BadPorts.LONG_FRAMES);
         }
         config = new ClusterSettings(cluster.all().size(), keys, false).cluster();
@@ -135,7 +146,8 @@ final class SickHistory implements History {
         service.runFor(healthyFor);
         final Duration hang = phase.multipliedBy(3);
         sick.forEach((node, sickness) -> {
-            final Sickness.Course course = sickness.inflict(cluster, node, hang);
+            final Sickness.Course course =
+                    hasMildPair ? sickness.inflictMildly(cluster, node) : sickness.inflict(cluster, node, hang);
             story.add(course.description() + " from " + cluster.now());
             if (course.delay().compareTo(toleratedRoundTrip()) <= 0) {
                 distance = distance.plus(course.delay());
@@ -200,9 +212,10 @@ final class SickHistory implements History {
     private NodeSet chooseSickNodes() {
         NodeSet healthy = cluster.all();
         final int most = (healthy.size() - 1) / 2;
-        for (int left = most == 0 ? 0 : 1 + random.nextInt(most); left > 0; left--) {
+        final int count = hasMildPair || most == 0 ? Math.min(2, most) : 1 + random.nextInt(most);
+        for (int left = count; left > 0; left--) {
             final NodeId node = any(healthy.asList());
-            sick.put(node, any(List.of(Sickness.values())));
+            sick.put(node, any(hasMildPair ? MILD : List.of(Sickness.values())));
             healthy = healthy.minus(node);
         }
         return healthy;
@@ -236,7 +249,11 @@ final class SickHistory implements History {
         cluster.kill(node.value());
         service.runFor(Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 3000 : 100)));
         cluster.start(node.value());
-        final Duration limit = atMost.plusMillis(2L * config.totem().consensusMs());
+        // A mild delay keeps its node in the ring, where it slows both the loss and the return.
+        final Duration slowness =
+                hasMildPair ? distance.multipliedBy(ROTATIONS_FOR_A_RING * ringChanges()) : Duration.ZERO;
+        final Duration limit =
+                atMost.plusMillis(2L * config.totem().consensusMs()).plus(slowness);
         if (!service.runUntil(() -> healthy.asList().stream().allMatch(each -> serves(each, healthy)), limit)) {
             mistakes.add("Service: the healthy nodes do not all serve " + limit + " after the restart");
         }

@@ -113,7 +113,7 @@ public record Variation(
             // Each node has timers of its own, silence among them.
             case LEASES -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.BLOCKED_REPLICAS);
             // It draws silence and blocks replicas itself, because what it demands depends on them.
-            case SICK -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.LEASED_READS);
+            case SICK, SICK_PAIRS -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.LEASED_READS);
             // It blocks replicas itself, and its procedures are those of a cluster without a device.
             case APPLICATION -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.LEASED_READS);
             // Its limits hold for the one silence that it sets itself.
@@ -127,6 +127,8 @@ public record Variation(
             case LARGE_MAP, LARGE_LOCK_TABLE -> List.of(5, 5, 6);
             // The operator runs the cluster on some of these hosts. A keeper matters most in a small cluster.
             case PEOPLE, KEPT_PEOPLE, KEPT_MAP, KEPT_DURABLE -> List.of(3, 4, 5, 5);
+            // A majority must remain beside two sick nodes.
+            case SICK_PAIRS -> List.of(5, 5, 5, 6, 7);
             // These are hosts, of which one may be a spare.
             case APPLICATION -> List.of(3, 4, 4, 4, 5, 5);
             // It runs for many minutes.

@@ -164,14 +164,30 @@ class SickHistoryTest {
         assertThat(violationsOf(6830116759L, 1)).isEmpty();
     }
 
+    /** A congested port dropped the frames of one healthy sender, which was excluded as the higher end of that path. */
+    @Test
+    void shouldBlameTheEndOfAPathThatDoesNotReceive() {
+        assertThat(violationsOf(423169315225L, 1)).isEmpty();
+        assertThat(violationsOf(530393496352L, 1)).isEmpty();
+    }
+
+    @Test
+    void shouldServeBesideTwoMildFaults() {
+        assertThat(violationsOf(HistoryKind.SICK_PAIRS, 1, 3)).isEmpty();
+    }
+
     @Test
     void shouldServeInMoreHistories() {
         assertThat(violationsOf(9, 25)).isEmpty();
     }
 
     private static List<String> violationsOf(final long from, final int seeds) {
+        return violationsOf(HistoryKind.SICK, from, seeds);
+    }
+
+    private static List<String> violationsOf(final HistoryKind kind, final long from, final int seeds) {
         final List<String> violations = new ArrayList<>();
-        Histories.drawn(HistoryKind.SICK, OptionalInt.empty()).run(from, seeds, outcome -> {
+        Histories.drawn(kind, OptionalInt.empty()).run(from, seeds, outcome -> {
             assertThat(outcome.counts().get("writes")).isPositive();
             outcome.violations().forEach(violation -> violations.add("seed " + outcome.seed() + ": " + violation));
             return true;

@@ -2,7 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.simulation.commands;
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -20,48 +22,46 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A fixed scenario: node 1 has a congested port, and what node 2 sends is 200 ms late. The three healthy nodes must
  * stay together and serve. No fault is drawn, so the seed decides only the timing.
  */
-final class TwoSickOfFive {
+@Tag("full")
+@Tag("virtual")
+final class TwoSickOfFiveTest {
 
     private static final NodeSet HEALTHY = SimulatedCluster.nodes(3, 4, 5);
     private static final List<PortConditions> PORTS = List.of(
             PortConditions.packetLimit(10_250, 9),
             PortConditions.slow(72, 107 * 1024).filledTo(110));
-    private static final int SEEDS = 20;
 
     /** The history {@code sick} allows 3 s for a late node, and twice as long for a congested one. */
     private static final Duration GAP_MAX = Duration.ofSeconds(9);
 
-    private final SimulatedCluster cluster;
-    private final Set<String> violations;
+    private final Set<String> violations = new TreeSet<>();
+    private SimulatedCluster cluster;
     private Duration written;
 
-    private TwoSickOfFive(final SimulatedCluster cluster, final Set<String> violations) {
-        this.cluster = cluster;
-        this.violations = violations;
-    }
-
-    /** Tries several seeds, so that a change in the timing of the product does not hide the fault. */
-    static List<String> violationsFrom(final long firstSeed) {
-        final Set<String> violations = new TreeSet<>();
+    /** Regression: the port dropped the frames of only one sender, which was excluded as the higher end of that path. */
+    @ParameterizedTest
+    @ValueSource(longs = {2, 4, 11})
+    void shouldKeepTheHealthyNodesTogether(final long seed) {
         Seeds.ofNodes(5)
-                .from(firstSeed)
-                .count(SEEDS)
+                .from(seed)
+                .count(1)
                 .totem("token", "3000")
                 .totem("token_coefficient", "650")
                 .totem("totemic.silence", "900")
                 .totem("netmtu", BadPorts.LONG_FRAMES)
-                .check(cluster -> {
-                    // The kit runs the first seed twice, and compares the runs.
-                    if (violations.isEmpty() || cluster.seed() == firstSeed) {
-                        new TwoSickOfFive(cluster, violations).run();
-                    }
+                .check(fresh -> {
+                    cluster = fresh;
+                    run();
                 });
-        return List.copyOf(violations);
+        assertThat(violations).isEmpty();
     }
 
     private void run() {
