@@ -66,8 +66,9 @@ final class LogFile {
         }
     }
 
-    String name() {
-        return path.toString();
+    /** Differs for each stream, or a client that is late in opening one that has ended would read the next one. */
+    String nameFor(final long registration) {
+        return path + "#" + registration;
     }
 
     int termBytes() {
@@ -84,8 +85,8 @@ final class LogFile {
     }
 
     /** The view of the driver, which runs {@code onFree} once driver and client are both done with it. */
-    RawLog forDriver(final Runnable onFree) {
-        return new Lent(onFree);
+    RawLog forDriver(final long registration, final Runnable onFree) {
+        return new Lent(nameFor(registration), onFree);
     }
 
     /** Makes the log as good as new. */
@@ -105,10 +106,12 @@ final class LogFile {
 
     private final class Lent implements RawLog {
         private final UnsafeBuffer[] terms = buffers.duplicateTermBuffers();
+        private final String name;
         private final Runnable onFree;
         private boolean isFree;
 
-        private Lent(final Runnable onFree) {
+        private Lent(final String name, final Runnable onFree) {
+            this.name = name;
             this.onFree = onFree;
         }
 
@@ -134,7 +137,7 @@ final class LogFile {
 
         @Override
         public String fileName() {
-            return name();
+            return name;
         }
 
         /** The driver asks again after a refusal. */

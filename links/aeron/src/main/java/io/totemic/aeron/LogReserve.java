@@ -182,12 +182,12 @@ final class LogReserve implements LogFactory {
         }
         final LogFile log = firstFree(termBytes).orElseThrow();
         free.remove(log);
-        lent.put(log.name(), log);
-        return log.forDriver(() -> takeBack(registration, log));
+        lent.put(log.nameFor(registration), log);
+        return log.forDriver(registration, () -> takeBack(registration, log));
     }
 
     private void takeBack(final long registration, final LogFile log) {
-        if (lent.remove(log.name()) == null) {
+        if (lent.remove(log.nameFor(registration)) == null) {
             return;
         }
         onReturn.accept(registration);

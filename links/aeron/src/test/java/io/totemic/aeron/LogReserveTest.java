@@ -5,6 +5,7 @@
 package io.totemic.aeron;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.driver.buffer.RawLog;
 import io.totemic.protocol.NodeId;
@@ -92,9 +93,24 @@ final class LogReserveTest {
             logs.named(first.fileName()).decRef();
             assertThat(first.free()).isTrue();
             final RawLog second = logs.newImage(3, TERM, true);
-            assertThat(second.fileName()).isEqualTo(first.fileName());
+            assertThat(second.metaData().addressOffset())
+                    .isEqualTo(first.metaData().addressOffset());
             assertThat(second.termBuffers()[2].getInt(TERM - 4)).isZero();
             assertThat(returned).containsExactly(2L);
+        }
+    }
+
+    /** On a slow host the driver may close a stream before the client has opened it. */
+    @Test
+    void shouldNotGiveALateClientTheLogOfTheNextStream() throws Exception {
+        try (LogReserve logs = new LogReserve(parent.resolve("logs"), TWO)) {
+            logs.newPublication(1, TERM, true);
+            final RawLog ended = logs.newImage(2, TERM, true);
+            ended.close();
+            final RawLog next = logs.newImage(3, TERM, true);
+
+            assertThatThrownBy(() -> logs.named(ended.fileName())).hasMessageContaining("has ended");
+            assertThat(logs.named(next.fileName()).metaDataBuffer()).isSameAs(next.metaData());
         }
     }
 
