@@ -278,7 +278,6 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
 
     private static void runUntilEnd(final RunningNode node, final WatchdogService watchdog, final ReloadableFile file)
             throws StartFailure, InterruptedException {
-
         MAIN.info("HTTP on {}", node.httpUrl());
         node.httpsUrl().ifPresent(url -> MAIN.info("HTTPS on {}", url));
         final CompletableFuture<String> outdated = file.whenOutdated().toCompletableFuture();

@@ -46,7 +46,7 @@ final class TwoSickOfFiveTest {
     private SimulatedCluster cluster;
     private Duration written;
 
-    /** Regression: the port dropped the frames of only one sender, which was excluded as the higher end of that path. */
+    /** Regression: the port dropped the frames of one sender, which was excluded as the higher end of that path. */
     @ParameterizedTest
     @ValueSource(longs = {2, 4, 11})
     void shouldKeepTheHealthyNodesTogether(final long seed) {
