@@ -188,9 +188,10 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                     (system, totemic) -> {
                         file.change(totemic);
                         serveClients(system, totemic, config, file, isForClients, unserved);
-                        CompletableFuture.allOf(
-                                        unserved, Readiness.of(system, totemic).toCompletableFuture(), equipped)
-                                .thenRun(new ServiceProcess(System.getenv())::reportReady);
+                        Readiness.of(system, totemic)
+                                .runAfterBoth(
+                                        CompletableFuture.allOf(unserved, equipped),
+                                        new ServiceProcess(System.getenv())::reportReady);
                     }));
             if (isForClients && !unserved.join().isEmpty()) {
                 running.get().stop();
