@@ -4,7 +4,6 @@
  */
 package io.totemic.log;
 
-import io.totemic.threads.ThreadShortage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -53,10 +52,15 @@ public final class LogQueue {
             writer.prestartCoreThread();
         } catch (final OutOfMemoryError error) {
             // Without a thread the lines wait, and the next one asks again.
-            if (!ThreadShortage.isRefusal(error)) {
+            if (!isRefusalOfThread(error)) {
                 throw error;
             }
         }
+    }
+
+    /** The JVM throws the same class when its heap is full, which no caller may take lightly. */
+    public static boolean isRefusalOfThread(final OutOfMemoryError error) {
+        return String.valueOf(error.getMessage()).contains("native thread");
     }
 
     private static Thread newThread(final Runnable task) {

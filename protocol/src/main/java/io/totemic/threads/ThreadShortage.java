@@ -4,6 +4,7 @@
  */
 package io.totemic.threads;
 
+import io.totemic.log.LogQueue;
 import io.totemic.log.NodeLoggers;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -40,17 +41,12 @@ public final class ThreadShortage {
             step.run();
             return true;
         } catch (final OutOfMemoryError refused) {
-            if (!isRefusal(refused)) {
+            if (!LogQueue.isRefusalOfThread(refused)) {
                 throw refused;
             }
             warn(purpose);
             return false;
         }
-    }
-
-    /** The JVM throws the same class when its heap is full, which no caller may take lightly. */
-    public static boolean isRefusal(final OutOfMemoryError error) {
-        return String.valueOf(error.getMessage()).contains("native thread");
     }
 
     private static void warn(final String purpose) {
