@@ -160,7 +160,7 @@ public final class RunningNode {
             if (config.system().isKeeper()) {
                 server.keepWith(Keeper.start(totemic)::keep);
             }
-            LimitWarning.watch(system);
+            RingFirst.watch(system);
             onRing.accept(system, totemic);
             final InetSocketAddress httpAddress = started("its HTTP server", system, server.start());
             // Clients must still be able to release their locks while the node leaves.

@@ -4,12 +4,7 @@
  */
 package io.totemic.ipc.linux;
 
-/**
- * The nice values of single threads, which Java cannot change. A thread that has ended is no error.
- *
- * @deprecated Totemic no longer changes the priority of any thread.
- */
-@Deprecated
+/** The nice values of single threads, which Java cannot change. A thread that has ended is no error. */
 public final class Niceness {
 
     private static final int NICEST = 19;

@@ -4,16 +4,11 @@
  */
 package io.totemic.systemtests.clients;
 
-import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.ProcessorLimits;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,26 +61,8 @@ public final class StampedeScenario extends Scenario {
             } finally {
                 crowd.beginToKill();
             }
-            for (final NodeProcess keeper : ring.processes()) {
-                final Set<String> priorities = prioritiesOf(keeper.pid());
-                report().claim(
-                                priorities.size() == 1,
-                                "keeper %d has lowered no thread: %s",
-                                keeper.node(),
-                                priorities);
-            }
             report().claim(ring.formations() == formations, "%d new rings", ring.formations() - formations);
             report().claim(ring.exceptions().isEmpty(), "no keeper has logged an exception %s", ring.exceptions());
         }
-    }
-
-    /** The nice values of all threads of a process. */
-    private static Set<String> prioritiesOf(final long pid) throws InterruptedException {
-        final List<String> command = List.of("ps", "-L", "-o", "nice=", "-p", String.valueOf(pid));
-        return Commands.run(command, Path.of("."))
-                .text()
-                .lines()
-                .map(String::strip)
-                .collect(Collectors.toSet());
     }
 }
