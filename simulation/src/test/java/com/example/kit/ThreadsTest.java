@@ -275,7 +275,7 @@ final class ThreadsTest {
         assertThat(failureOf(cluster -> {
                     run(cluster, totemic -> {});
                     synchronized (monitor) {
-                        catchThrowable(() -> monitor.wait());
+                        assertThat(catchThrowable(() -> monitor.wait())).isNotNull();
                     }
                 }))
                 .contains("the test waits in Object.wait");
