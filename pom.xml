@@ -104,6 +104,7 @@
     <scala.version>2.13.18</scala.version>
     <aeron.version>1.51.0</aeron.version>
     <agrona.version>2.4.1</agrona.version>
+    <!-- BSD-3-Clause and Apache-2.0; only for the kit's agent. Not managed: Pekko Remote brings its own ASM. -->
     <asm.version>9.10.1</asm.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
     <jna.version>5.17.0</jna.version>
@@ -226,9 +227,6 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-model</artifactId><version>${prometheus-metrics.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus-metrics.version}</version></dependency>
-      <!-- BSD-3-Clause and Apache-2.0; only for the agent of the test kit -->
-      <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version></dependency>
-      <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${byte-buddy.version}</version></dependency>
       <!-- Apache-2.0 or LGPL-2.1 -->
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <!-- MIT -->

@@ -23,7 +23,7 @@
     <!-- Named here, so that in an application it is nearer than the old Agrona of Pekko Cluster. -->
     <dependency><groupId>org.agrona</groupId><artifactId>agrona</artifactId></dependency>
     <!-- The agent's libraries lie in the jar, and get a class loader of their own, so no application sees them. -->
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId><version>${asm.version}</version><scope>provided</scope></dependency>
     <!-- of the JUnit extension; who uses it has JUnit, who does not need not have it -->
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId><scope>test</scope></dependency>
@@ -44,7 +44,7 @@
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.ow2.asm</groupId><artifactId>asm</artifactId></artifactItem>
-                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId></artifactItem>
+                <artifactItem><groupId>net.bytebuddy</groupId><artifactId>byte-buddy-agent</artifactId><version>${byte-buddy.version}</version></artifactItem>
               </artifactItems>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
