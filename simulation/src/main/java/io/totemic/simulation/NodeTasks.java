@@ -19,6 +19,7 @@ import org.apache.pekko.actor.ActorInitializationException;
 import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.ActorRefWithCell;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.RootActorPath;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.internal.InterceptorImpl;
@@ -217,7 +218,7 @@ final class NodeTasks implements SimulatedScheduling.TaskWatch {
     private static String topLevelName(final ActorPath path) {
         ActorPath top = path;
         ActorPath guardian = path.parent();
-        while (guardian.parent() != guardian.root()) {
+        while (!(guardian.parent() instanceof RootActorPath)) {
             top = guardian;
             guardian = guardian.parent();
         }

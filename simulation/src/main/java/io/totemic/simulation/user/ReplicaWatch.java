@@ -31,14 +31,15 @@ public final class ReplicaWatch {
 
     private record Applied(Object version, Object state) {}
 
-    private record Replica(Owner owner, String group) {}
+    private record Reached(String group, Object version) {}
 
     private record Grant(String lock, String token, String holder) {}
 
     private final UserCode code;
     private final Map<String, Map<Owner, Applied>> latest = new TreeMap<>();
-    private final Map<Replica, ReplicaRegistry> changed = new LinkedHashMap<>();
-    private final Map<Replica, List<Grant>> held = new HashMap<>();
+    private final Map<String, ReplicaRegistry> changed = new LinkedHashMap<>();
+    private final Set<Reached> reached = new HashSet<>();
+    private final Map<String, List<Grant>> held = new HashMap<>();
     private final Map<String, Boolean> hasLocks = new HashMap<>();
     private final Set<Grant> granted = new HashSet<>();
     private final Set<Grant> released = new HashSet<>();
@@ -52,8 +53,8 @@ public final class ReplicaWatch {
     /** Watches the replicas of a node that has started. */
     public void watch(final Owner owner, final ReplicaRegistry registry) {
         registry.watch((group, version, state) -> {
-            if (hasLocks.getOrDefault(group, true)) {
-                changed.put(new Replica(owner, group), registry);
+            if (version != null && hasLocks.getOrDefault(group, true) && reached.add(new Reached(group, version))) {
+                changed.put(group, registry);
             }
             if (version != null && isOfUser(group)) {
                 latest.computeIfAbsent(group, none -> new LinkedHashMap<>()).put(owner, new Applied(version, state));
@@ -109,9 +110,9 @@ public final class ReplicaWatch {
         }
     }
 
-    private void logHolders(final Replica replica, final ReplicaRegistry registry) {
-        final Object content = registry.contentOf(replica.group);
-        hasLocks.putIfAbsent(replica.group, content instanceof LockQueues);
+    private void logHolders(final String group, final ReplicaRegistry registry) {
+        final Object content = registry.contentOf(group);
+        hasLocks.putIfAbsent(group, content instanceof LockQueues);
         if (!(content instanceof LockQueues locks)) {
             return;
         }
@@ -122,15 +123,15 @@ public final class ReplicaWatch {
                         .get(i)
                         .map(GuestView::name)
                         .orElse("node " + lock.holders().get(i));
-                now.add(new Grant(nameOf(replica.group, lock.key()), shown(lock.token()), holder));
+                now.add(new Grant(nameOf(group, lock.key()), shown(lock.token()), holder));
             }
         });
-        for (final Grant before : held.getOrDefault(replica, List.of())) {
+        for (final Grant before : held.getOrDefault(group, List.of())) {
             if (!now.contains(before) && locks.size() < LOCKS_SHOWN && released.add(before)) {
                 log(before, "no longer holds " + before.lock);
             }
         }
-        held.put(replica, now);
+        held.put(group, now);
         now.stream()
                 .filter(granted::add)
                 .forEach(grant -> log(grant, "holds " + grant.lock + ", token " + grant.token));
