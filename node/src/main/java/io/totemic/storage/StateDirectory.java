@@ -40,6 +40,7 @@ public final class StateDirectory implements AutoCloseable {
     private final NodeFolder own;
     private final StateLock lock;
     private final List<Path> strays = new ArrayList<>();
+    private final FilesWithOneOpen stateFiles;
     private final StoredState stored;
     private volatile boolean isClosed;
 
@@ -56,15 +57,18 @@ public final class StateDirectory implements AutoCloseable {
             strays.addAll(other.stateFiles());
         }
         Files.deleteIfExists(own.offer());
+        final StateFiles plain = StateFiles.in(own.directory());
+        // A node that cannot store its ring id is excluded.
+        stateFiles = new FilesWithOneOpen(
+                plain, FileRingIdStore.fileOf(plain, own.node()).name());
         stored = StoredState.open(
-                StateFiles.in(own.directory()),
+                stateFiles,
                 config,
                 own.node(),
                 !own.stateFiles().isEmpty(),
                 WriteExecutors.of(blocking, () -> isClosed),
                 StateDirectory::timeOfDayMs);
-        new FileRingIdStore(StateFiles.in(own.directory()), own.node(), blocking, StateDirectory::timeOfDayMs)
-                .requireWritable();
+        new FileRingIdStore(stateFiles, own.node(), blocking, StateDirectory::timeOfDayMs).requireWritable();
     }
 
     /** The ring sequence at which a new node would start now. */
@@ -178,6 +182,7 @@ public final class StateDirectory implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        stateFiles.close();
         lock.close();
     }
 

@@ -39,11 +39,7 @@ final class Ordeal {
      * @param failed the event that the node has not survived or served
      * @param log of that node
      */
-    record Outcome(Optional<Event> failed, List<String> log) {
-        boolean hasPassed(final Event event) {
-            return failed.filter(first -> first.compareTo(event) <= 0).isEmpty();
-        }
-    }
+    record Outcome(Optional<Event> failed, List<String> log) {}
 
     private final Engine engine;
     private final Namespaces network;

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,7 +31,7 @@ public final class ShortagesScenario extends Scenario {
             description = "By default ${DEFAULT-VALUE}.")
     private List<Shortage> shortages;
 
-    @Option(names = "--corosync", description = "Also runs Corosync, and demands all that it achieves.")
+    @Option(names = "--corosync", description = "Also runs Corosync, for comparison.")
     private boolean isCompared;
 
     @Option(names = "--home", defaultValue = "${sys:totemic.home:-.}", description = "Another checkout that is built.")
@@ -68,18 +67,13 @@ public final class ShortagesScenario extends Scenario {
     private void examine(final Shortage shortage, final Namespaces network, final Path witness)
             throws IOException, InterruptedException {
         final String name = shortage.name().toLowerCase(Locale.ROOT);
-        final Optional<Ordeal.Outcome> control = isCompared
-                ? Optional.of(new Ordeal(Engine.corosync(), network, witness).undergo(shortage))
-                : Optional.empty();
-        control.ifPresent(outcome -> report().say("%s: Corosync %s", name, textOf(outcome)));
+        if (isCompared) {
+            final Ordeal.Outcome control = new Ordeal(Engine.corosync(), network, witness).undergo(shortage);
+            report().say("%s: Corosync %s", name, textOf(control));
+        }
         final Ordeal.Outcome outcome =
                 new Ordeal(Engine.totemic(home.toRealPath()), network, witness).undergo(shortage);
-        boolean holds = true;
-        for (final Event event : Event.values()) {
-            final boolean isDemanded = isPromised(shortage, event)
-                    || control.filter(ofCorosync -> ofCorosync.hasPassed(event)).isPresent();
-            holds &= !isDemanded || outcome.hasPassed(event);
-        }
+        final boolean holds = outcome.failed().isEmpty();
         report().claim(holds, "%s: Totemic %s", name, textOf(outcome));
         report().claim(
                         outcome.log().stream().noneMatch(line -> line.matches(".*(InternalError|FATAL).*")),
@@ -96,11 +90,6 @@ public final class ShortagesScenario extends Scenario {
                     .skip(Math.max(0, outcome.log().size() - SHOWN_LINES))
                     .forEach(line -> report().row("%s", line));
         }
-    }
-
-    /** After a peer has started, each node must store the id of its ring, which takes a descriptor. */
-    private static boolean isPromised(final Shortage shortage, final Event event) {
-        return shortage != Shortage.DESCRIPTORS || event.compareTo(Event.START) < 0;
     }
 
     private static String textOf(final Ordeal.Outcome outcome) {
