@@ -122,6 +122,11 @@ public final class DrivenRun {
         return Optional.ofNullable(userCode);
     }
 
+    /** Which threads of the user wait without a deadline, and who holds a lock. Each begins a new line. */
+    public String describeWaits() {
+        return userCode == null ? "" : userCode.describeWaits() + replicas.describeHolders();
+    }
+
     /**
      * The process of a node.
      *

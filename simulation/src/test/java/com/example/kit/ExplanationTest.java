@@ -213,6 +213,31 @@ final class ExplanationTest {
     }
 
     @Test
+    void shouldLeaveTheRoutineLinesOfTotemicOutOfTheTimeline() {
+        passes(cluster -> {
+            onNode(cluster, context -> {
+                System.err.println("[main] INFO totemic.TOTEM - a routine line");
+                System.err.println("[main] WARN totemic.TOTEM - a warning");
+                System.err.println("[main] INFO com.example.Shop - a line of the user");
+            });
+
+            assertThat(cluster.runFor(ofSeconds(1)).timeline().toString())
+                    .contains("a warning", "a line of the user")
+                    .doesNotContain("a routine line");
+        });
+    }
+
+    @Test
+    void shouldNameTheHolderWhenATestHasWaitedInVain() {
+        assertThat(failureOf(cluster -> {
+                    cluster.startThread(
+                            1, "first", totemic -> totemic.lock("report").lock());
+                    cluster.runUntil(() -> false, ofSeconds(10));
+                }))
+                .contains("node 1 holds lock report");
+    }
+
+    @Test
     void shouldNameTheFirstStepThatDiffers() {
         final AtomicInteger runs = new AtomicInteger();
 

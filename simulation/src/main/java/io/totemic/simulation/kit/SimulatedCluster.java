@@ -440,7 +440,7 @@ public final class SimulatedCluster {
         if (!runAtMost(isWoken, timeoutNs < 0 ? BLOCKED_MAX : Duration.ofNanos(timeoutNs)) && timeoutNs < 0) {
             throw failure(
                     "a call of the test method has not returned in " + BLOCKED_MAX.toMinutes() + " minutes:"
-                            + UserCode.describeCall() + userCode().describeWaits(),
+                            + UserCode.describeCall() + run.describeWaits(),
                     null);
         }
     }
@@ -468,8 +468,7 @@ public final class SimulatedCluster {
 
     SimulatedCluster runUntil(final Supplier<String> what, final BooleanSupplier condition, final Duration atMost) {
         if (!runAtMost(condition, atMost)) {
-            final String waits = run.userCode().map(UserCode::describeWaits).orElse("");
-            throw failure("waited " + seconds(atMost.toNanos()) + " until " + what.get() + waits, null);
+            throw failure("waited " + seconds(atMost.toNanos()) + " until " + what.get() + run.describeWaits(), null);
         }
         return this;
     }

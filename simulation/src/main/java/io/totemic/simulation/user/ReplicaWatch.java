@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Watches the replicas of all nodes: compares those of the user's state machines, and logs who holds which lock. */
 @InternalApi
@@ -27,6 +28,7 @@ public final class ReplicaWatch {
     private static final int COMPARED_ALWAYS = 500;
 
     private static final int LOCKS_SHOWN = 50;
+    private static final int HOLDERS_IN_MESSAGE = 5;
     private static final int TEXT_MAX = 300;
 
     private record Applied(Object version, Object state) {}
@@ -39,7 +41,7 @@ public final class ReplicaWatch {
     private final Map<String, Map<Owner, Applied>> latest = new TreeMap<>();
     private final Map<String, ReplicaRegistry> changed = new LinkedHashMap<>();
     private final Set<Reached> reached = new HashSet<>();
-    private final Map<String, List<Grant>> held = new HashMap<>();
+    private final Map<String, List<Grant>> held = new TreeMap<>();
     private final Map<String, Boolean> hasLocks = new HashMap<>();
     private final Set<Grant> granted = new HashSet<>();
     private final Set<Grant> released = new HashSet<>();
@@ -135,6 +137,15 @@ public final class ReplicaWatch {
         now.stream()
                 .filter(granted::add)
                 .forEach(grant -> log(grant, "holds " + grant.lock + ", token " + grant.token));
+    }
+
+    /** Who holds what, for the message of a test that has waited in vain. */
+    public String describeHolders() {
+        return held.values().stream()
+                .flatMap(List::stream)
+                .limit(HOLDERS_IN_MESSAGE)
+                .map(grant -> "\n  " + grant.holder + " holds " + grant.lock)
+                .collect(Collectors.joining());
     }
 
     /** As the user's code prints a token. */
