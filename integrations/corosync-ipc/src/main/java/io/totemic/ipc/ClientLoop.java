@@ -6,6 +6,7 @@ package io.totemic.ipc;
 
 import io.totemic.ipc.linux.Descriptor;
 import io.totemic.ipc.linux.Poller;
+import io.totemic.ipc.linux.ServerSocket;
 import io.totemic.log.NodeLoggers;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -28,6 +29,8 @@ final class ClientLoop extends AbstractExecutorService implements Runnable {
 
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final int TASKS_BETWEEN_POLLS = 64;
+    private static final int ACCEPTS_APART_MS = 100;
+    private static final long WARNINGS_APART_NS = TimeUnit.MINUTES.toNanos(1);
     private static final ThreadLocal<ClientLoop> HERE = new ThreadLocal<>();
 
     private record Delayed(long dueNs, Runnable task) implements Comparable<Delayed> {
@@ -43,6 +46,7 @@ final class ClientLoop extends AbstractExecutorService implements Runnable {
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Poller poller = new Poller();
     private final PriorityQueue<Delayed> delayed = new PriorityQueue<>();
+    private long nextWarningNs = System.nanoTime();
     private volatile boolean isAsleep;
     private volatile boolean isShutdown;
 
@@ -70,6 +74,34 @@ final class ClientLoop extends AbstractExecutorService implements Runnable {
      */
     void watch(final Descriptor descriptor, final Runnable onReadable) {
         poller.watch(descriptor, onReadable);
+    }
+
+    /**
+     * The same for a socket whose {@code onConnecting} leads to an accept. While that fails for lack of a descriptor,
+     * the socket is tried only now and then, as the loop would otherwise spin.
+     */
+    void watchConnections(final ServerSocket server, final Runnable onConnecting) {
+        watch(server, () -> {
+            if (server.isShort()) {
+                warnOfShortage();
+                forget(server);
+                after(ACCEPTS_APART_MS, () -> {
+                    if (!server.isClosed()) {
+                        watchConnections(server, onConnecting);
+                        onConnecting.run();
+                    }
+                });
+            } else {
+                onConnecting.run();
+            }
+        });
+    }
+
+    private void warnOfShortage() {
+        if (System.nanoTime() - nextWarningNs >= 0) {
+            nextWarningNs = System.nanoTime() + WARNINGS_APART_NS;
+            LOG.warn("No descriptor is free for a new client, which has to wait. Check the limit on open files");
+        }
     }
 
     /** Stops watching the descriptor. Must be called before it is closed, and only on the loop. */

@@ -161,7 +161,7 @@ final class ListenerActor extends AbstractBehavior<ListenerActor.Command> {
             final ServerSocket server = ServerSocket.listen(service.socket);
             servers.add(server);
             final ActorRef<Command> self = getContext().getSelf();
-            loop.watch(server, () -> self.tell(new Connecting(server, service)));
+            loop.watchConnections(server, () -> self.tell(new Connecting(server, service)));
         }
     }
 

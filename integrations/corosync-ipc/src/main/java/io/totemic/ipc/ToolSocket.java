@@ -73,7 +73,7 @@ final class ToolSocket {
                         : ToolProtocol.socket(prefix, namespace));
         Files.deleteIfExists(path);
         server = ServerSocket.listen(path);
-        loop.watch(server, onConnecting);
+        loop.watchConnections(server, onConnecting);
         // Who may use it is decided for each call, as for other clients.
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-rw-rw-"));
     }

@@ -11,6 +11,9 @@ final class LibC {
 
     static final int EINTR = 4;
     static final int EAGAIN = 11;
+    static final int ENOMEM = 12;
+    static final int ENFILE = 23;
+    static final int EMFILE = 24;
     static final int EADDRINUSE = 98;
 
     static final int AF_UNIX = 1;

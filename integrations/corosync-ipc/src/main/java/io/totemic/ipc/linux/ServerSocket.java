@@ -24,6 +24,7 @@ public final class ServerSocket extends Descriptor {
     private static final int PEER_BYTES = 3 * Integer.BYTES;
 
     private final NativeMemory scratch = new NativeMemory(PEER_BYTES + Integer.BYTES);
+    private boolean isShort;
 
     private ServerSocket(final int number) {
         super(number);
@@ -69,9 +70,16 @@ public final class ServerSocket extends Descriptor {
         return new ServerSocket(number);
     }
 
+    /** Whether the last {@link #accept} lacked a descriptor or memory. The socket then stays readable. */
+    public boolean isShort() {
+        return isShort;
+    }
+
     /** The next client that has connected; null if there is none. */
     public ClientSocket accept() {
         final int number = LibC.accept4(number(), 0, 0, LibC.SOCK_NONBLOCK | LibC.SOCK_CLOEXEC);
+        final int errno = number < 0 ? LibC.errno() : 0;
+        isShort = errno == LibC.EMFILE || errno == LibC.ENFILE || errno == LibC.ENOMEM;
         if (number < 0) {
             return null;
         }

@@ -43,7 +43,7 @@ public final class SharedFile extends Descriptor implements SharedRing.Memory {
             file.close();
             throw new IOException(
                     full != 0
-                            ? "there is no room for " + path + " (errno " + full + ")"
+                            ? "there is no room for " + path + " (errno " + full + "); free some space there"
                             : path + " cannot be given to user " + uid + " (errno " + LibC.errno() + ")");
         }
         return file;
