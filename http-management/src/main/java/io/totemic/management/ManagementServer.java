@@ -14,6 +14,7 @@ import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.gateway.Gateway;
 import io.totemic.log.NodeLoggers;
@@ -22,6 +23,7 @@ import io.totemic.management.access.UnusableFileException;
 import io.totemic.management.socket.SocketLoop;
 import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;
+import io.totemic.threads.LastResortPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.BindException;
@@ -327,10 +329,12 @@ public final class ManagementServer {
                         .map(port -> port.close().toCompletableFuture())
                         .toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, DRAIN_MS, TimeUnit.MILLISECONDS);
-        return drained.thenApplyAsync(none -> {
-            Optional.ofNullable(loop).ifPresent(SocketLoop::stop);
-            return Done.getInstance();
-        });
+        return drained.thenApplyAsync(
+                none -> {
+                    Optional.ofNullable(loop).ifPresent(SocketLoop::stop);
+                    return Done.getInstance();
+                },
+                new LastResortPool(new DaemonThreads("totemic-http-stop")));
     }
 
     private static ManagementBindException refused(final String host, final int port, final Throwable failure) {

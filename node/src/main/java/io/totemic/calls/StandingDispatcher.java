@@ -6,9 +6,15 @@ package io.totemic.calls;
 
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
+import io.totemic.threads.LastResortPool;
 import io.totemic.threads.StandingPool;
+import io.totemic.threads.ThreadShortage;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -39,7 +45,18 @@ public final class StandingDispatcher extends ExecutorServiceConfigurator {
                 pool.getInt("parallelism-min"), pool.getDouble("parallelism-factor"), pool.getInt("parallelism-max"));
         final int most = Math.max(size, pool.getInt("maximum-pool-size"));
         final boolean isFifo = pool.getString("task-peeking-mode").equals("FIFO");
-        return () -> StandingPool.start(size, most, isFifo, named);
+        final Supplier<ExecutorService> standing = () -> StandingPool.start(size, most, isFifo, named);
+        final AtomicBoolean hasStarted = new AtomicBoolean();
+        return () -> hasStarted.getAndSet(true) ? startAgain(id, standing, threads) : standing.get();
+    }
+
+    /** Pekko closes its pools when the system ends, and asks for another one to run its last callbacks. */
+    private static ExecutorService startAgain(
+            final String id, final Supplier<ExecutorService> standing, final ThreadFactory threads) {
+        final AtomicReference<ExecutorService> started = new AtomicReference<>();
+        return ThreadShortage.attempt(id, () -> started.set(standing.get()))
+                ? started.get()
+                : new LastResortPool(threads);
     }
 
     private boolean isVirtual() {

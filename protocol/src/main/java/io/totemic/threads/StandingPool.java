@@ -30,11 +30,16 @@ public final class StandingPool {
                 new ForkJoinPool(size, threads, null, isFifo, size, most, 1, full -> true, KEPT_DAYS, TimeUnit.DAYS);
         // The pool adds a thread only while none is idle.
         final CountDownLatch started = new CountDownLatch(size);
-        for (int i = 0; i < size; i++) {
-            pool.execute(() -> {
-                started.countDown();
-                await(started);
-            });
+        try {
+            for (int i = 0; i < size; i++) {
+                pool.execute(() -> {
+                    started.countDown();
+                    await(started);
+                });
+            }
+        } catch (final OutOfMemoryError refused) {
+            pool.shutdownNow();
+            throw refused;
         }
         await(started);
         return pool;

@@ -61,6 +61,22 @@ final class ThreadPoolsTest {
     }
 
     @Test
+    void shouldRunATaskOnItsCallerOnlyWhileNoThreadCanBeHad() throws Exception {
+        final LastResortPool pool = new LastResortPool(task -> {
+            askForThread();
+            return new Thread(task);
+        });
+        isShort.set(true);
+        assertThat(CompletableFuture.supplyAsync(Thread::currentThread, pool))
+                .isCompletedWithValue(Thread.currentThread());
+
+        isShort.set(false);
+        assertThat(CompletableFuture.supplyAsync(Thread::currentThread, pool).get(LIMIT_S, TimeUnit.SECONDS))
+                .isNotSameAs(Thread.currentThread());
+        pool.shutdown();
+    }
+
+    @Test
     void shouldAddAThreadWhileAllAreBusy() throws Exception {
         final ElasticPool pool = elastic();
         final CompletableFuture<Void> released = new CompletableFuture<>();
