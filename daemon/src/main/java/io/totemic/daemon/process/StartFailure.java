@@ -6,6 +6,7 @@ package io.totemic.daemon.process;
 
 import io.totemic.config.ConfigException;
 import io.totemic.management.ManagementBindException;
+import io.totemic.totem.link.BufferSpaceException;
 import io.totemic.totem.link.PortTakenException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
@@ -50,6 +51,9 @@ public final class StartFailure extends Exception {
         }
         if (cause instanceof ConfigException) {
             return new StartFailure(ExitStatus.CONFIGURATION, cause.getMessage(), cause);
+        }
+        if (cause instanceof BufferSpaceException) {
+            return new StartFailure(ExitStatus.FATAL, sentence(cause), cause);
         }
         if (cause instanceof UncheckedIOException) {
             return new StartFailure(ExitStatus.STATE_DIRECTORY, sentence(cause), cause);

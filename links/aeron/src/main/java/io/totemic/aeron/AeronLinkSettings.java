@@ -136,6 +136,11 @@ public record AeronLinkSettings(
                         .sum();
     }
 
+    /** The same, rounded up. */
+    long neededMebibytes() {
+        return -Math.floorDiv(-neededBytes(), 1024L * 1024);
+    }
+
     static InetAddress resolve(final String host) {
         try {
             return InetAddress.getByName(host);

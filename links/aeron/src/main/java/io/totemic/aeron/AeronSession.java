@@ -11,10 +11,10 @@ import io.aeron.driver.reports.LossReportUtil;
 import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.FragmentHandler;
 import io.totemic.protocol.SteadyClock;
+import io.totemic.totem.link.BufferSpaceException;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -92,6 +92,7 @@ final class AeronSession implements AutoCloseable {
         this.port = port;
         overruns = driver.context().systemCounters().get(SystemCounterDescriptor.FLOW_CONTROL_OVER_RUNS);
         change(settings);
+        logs.keepFor(peer -> toPeer(peer) != null);
     }
 
     /**
@@ -121,13 +122,7 @@ final class AeronSession implements AutoCloseable {
     static AeronSession open(
             final AeronLinkSettings settings, final LinkPort port, final LinkErrorLog errors, final Path directory) {
         port.forgetSessions();
-        final LogReserve logs;
-        try {
-            SharedFolder.createPrivate(directory);
-            logs = new LogReserve(directory.resolve("logs"), settings);
-        } catch (final IOException refused) {
-            throw new UncheckedIOException(refused);
-        }
+        final LogReserve logs = takeLogs(settings, directory);
         MediaDriver driver = null;
         Aeron aeron = null;
         try {
@@ -144,18 +139,39 @@ final class AeronSession implements AutoCloseable {
             final AeronSession session = new AeronSession(settings, port, errors, logs, driver, aeron);
             session.awaitOpen();
             return session;
+        } catch (final IOException refused) {
+            // Aeron throws this too, without declaring it.
+            CloseHelper.quietCloseAll(aeron, driver, logs);
+            throw lackOfSpace(settings, directory, refused);
         } catch (final RuntimeException | Error failure) {
             CloseHelper.quietCloseAll(aeron, driver, logs);
             throw failure;
         }
     }
 
+    static LogReserve takeLogs(final AeronLinkSettings settings, final Path directory) {
+        try {
+            SharedFolder.createPrivate(directory);
+            // Aeron maps its own files, so a lack of space would be a memory fault. 0 may mean that it is not known.
+            final long freeBytes = DriverDirectory.usableBytes(directory);
+            if (freeBytes > 0 && freeBytes < settings.neededBytes()) {
+                throw new IOException(freeBytes / MEBIBYTE + " MiB are free");
+            }
+            return new LogReserve(directory.resolve("logs"), settings);
+        } catch (final IOException refused) {
+            throw lackOfSpace(settings, directory, refused);
+        }
+    }
+
+    private static BufferSpaceException lackOfSpace(
+            final AeronLinkSettings settings, final Path directory, final IOException cause) {
+        return new BufferSpaceException(directory.getParent(), settings.neededMebibytes(), cause);
+    }
+
     /** The only file of the driver that it creates without pages. It is still empty. */
-    private static void fillLossReport(final MediaDriver driver) {
+    private static void fillLossReport(final MediaDriver driver) throws IOException {
         try (RandomAccessFile report = new RandomAccessFile(LossReportUtil.file(driver.aeronDirectoryName()), "rw")) {
             LogFile.fill(report, report.length());
-        } catch (final IOException refused) {
-            throw new UncheckedIOException(refused);
         }
     }
 

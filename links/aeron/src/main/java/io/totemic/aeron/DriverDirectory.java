@@ -69,11 +69,11 @@ final class DriverDirectory {
         final long free = freeBytes.applyAsLong(parent);
         if (free < settings.neededBytes()) {
             LOG.warn(
-                    "{} has {} bytes free, the link needs {}: its files go to {}, which is slower and stops the"
-                            + " node if that disk hangs",
+                    "{} has {} MiB free, but the network buffers need {} MiB. They go to {}, which is slower and stops"
+                            + " the node if that disk hangs. Free some space, or set aeron_dir in section totemic",
                     parent,
-                    free,
-                    settings.neededBytes(),
+                    free / (1024 * 1024),
+                    settings.neededMebibytes(),
                     temporary);
             parent = temporary;
             removeLeftovers(parent);

@@ -198,7 +198,8 @@ final class GuardedReceiveEndpoint extends ReceiveChannelEndpoint {
             return 0;
         }
         // Aeron would ignore a session for good if it got no log for it, whereas a dropped frame is repeated.
-        if (isOfPeer(setup.sessionId(), SetupFlyweight.HEADER_LENGTH) && logs.provide(setup.termLength())) {
+        if (isOfPeer(setup.sessionId(), SetupFlyweight.HEADER_LENGTH)
+                && logs.provideFor(port.peerOf(setup.sessionId(), source), setup.termLength())) {
             super.onSetupMessage(setup, frames, SetupFlyweight.HEADER_LENGTH, source, 0);
         }
         return SetupFlyweight.HEADER_LENGTH;

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,6 +33,7 @@ import org.slf4j.Logger;
 final class LogReserve implements LogFactory {
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long WARNINGS_APART_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long SURPLUS_KEPT_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final Path directory;
@@ -45,7 +47,8 @@ final class LogReserve implements LogFactory {
     private long created;
     private long retryNs = System.nanoTime();
     private long surplusUntilNs = retryNs;
-    private boolean isShort;
+    private long nextWarningNs = retryNs;
+    private IntPredicate hasShare = peer -> true;
 
     /**
      * Takes all that these settings need.
@@ -78,6 +81,19 @@ final class LogReserve implements LogFactory {
         return attempt(this::complete);
     }
 
+    /** Says for which peers, by their numbers, the reserve has been taken. */
+    void keepFor(final IntPredicate peers) {
+        hasShare = peers;
+    }
+
+    /**
+     * Whether a stream of this peer can have a log. A peer for which the reserve has not grown yet gets none, as it
+     * would take the log of a member that is down, and so keep that member out.
+     */
+    boolean provideFor(final int peer, final int termBytes) {
+        return hasShare.test(peer) && provide(termBytes);
+    }
+
     /** Whether a log with terms of this length is free, or could be added. */
     boolean provide(final int termBytes) {
         return firstFree(termBytes).isPresent() || attempt(() -> addSurplus(termBytes));
@@ -93,19 +109,19 @@ final class LogReserve implements LogFactory {
         }
         try {
             taking.run();
-            isShort = false;
+            return true;
         } catch (final IOException refused) {
             retryNs = System.nanoTime() + RETRY_NS;
-            if (!isShort) {
+            if (retryNs - nextWarningNs >= 0) {
+                nextWarningNs = retryNs + WARNINGS_APART_NS;
                 LOG.warn(
-                        "No further network buffer can be created in {} ({}). The ring goes on, but a node that is new"
-                                + " or has just restarted may have to wait",
+                        "No further network buffer can be created in {} ({}). The ring goes on, but this node cannot"
+                                + " hear a node that was added, and one that has just restarted may have to wait",
                         directory,
                         refused.getMessage());
             }
-            isShort = true;
+            return false;
         }
-        return !isShort;
     }
 
     private void complete() throws IOException {

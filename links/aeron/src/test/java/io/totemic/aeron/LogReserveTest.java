@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.aeron.driver.buffer.RawLog;
 import io.totemic.protocol.NodeId;
+import io.totemic.totem.link.BufferSpaceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,26 +58,67 @@ final class LogReserveTest {
     void shouldHearItsPeersAgainAfterAPauseThoughNoFileCanBeCreated() throws Exception {
         try (LinkBench bench = new LinkBench(2, 35492, WINDOW, EACH)) {
             final AeronSession session = bench.node(1).session();
-            // A file of that name is in the way of each further log.
-            for (int number = 0; number < 100; number++) {
-                session.logs()
-                        .directory()
-                        .resolve(number + ".logbuffer")
-                        .toFile()
-                        .createNewFile();
-            }
+            forbidFurtherLogs(session);
             session.logs().trim(System.nanoTime() + TimeUnit.MINUTES.toNanos(1));
             bench.node(1).resubscribe();
             bench.await(() -> session.incomingStreams() == 0);
             bench.awaitConnected();
 
-            bench.await(() -> {
-                bench.node(2).multicastData(LinkBench.frame(7, 100), 0, 100);
-                bench.node(2).sendToken(new NodeId(1), LinkBench.frame(8, 70), 0, 70);
-                return bench.data.get(0).contains(7) && bench.tokens.get(0).contains(8);
-            });
+            awaitBothStreamsOfNode2(bench);
             assertThat(bench.node(1).session()).isSameAs(session);
         }
+    }
+
+    @Test
+    void shouldNotGiveTheLogsOfAMemberThatIsDownToANodeThatWasAdded() throws Exception {
+        try (LinkBench bench = new LinkBench(3, 35493, WINDOW, EACH)) {
+            final AeronSession session = bench.node(1).session();
+            bench.node(1)
+                    .change(LinkBench.settings(1, 2, 35493, WINDOW, EACH, Optional.empty())
+                            .plan());
+            bench.isPaused[2] = true;
+            bench.await(() -> session.incomingStreams() == 0);
+            final long laterNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            bench.await(() -> {
+                session.logs().trim(laterNs);
+                return session.logs().directory().toFile().list().length == 4;
+            });
+            forbidFurtherLogs(session);
+
+            bench.node(1)
+                    .change(LinkBench.settings(1, 3, 35493, WINDOW, EACH, Optional.empty())
+                            .plan());
+            final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(500);
+            bench.await(() -> System.nanoTime() - untilNs > 0);
+            assertThat(session.incomingStreams()).isZero();
+
+            bench.isPaused[2] = false;
+            awaitBothStreamsOfNode2(bench);
+        }
+    }
+
+    /** A file of that name is in the way of each further log. */
+    private static void forbidFurtherLogs(final AeronSession session) throws IOException {
+        for (int number = 0; number < 100; number++) {
+            session.logs().directory().resolve(number + ".logbuffer").toFile().createNewFile();
+        }
+    }
+
+    private static void awaitBothStreamsOfNode2(final LinkBench bench) {
+        bench.await(() -> {
+            bench.node(2).multicastData(LinkBench.frame(7, 100), 0, 100);
+            bench.node(2).sendToken(new NodeId(1), LinkBench.frame(8, 70), 0, 70);
+            return bench.data.get(0).contains(7) && bench.tokens.get(0).contains(8);
+        });
+    }
+
+    @Test
+    void shouldSayWhereItLacksSpaceAtItsStart() throws Exception {
+        final Path file = Files.createFile(parent.resolve("file"));
+
+        assertThatThrownBy(() -> AeronSession.takeLogs(TWO, file.resolve("buffers")))
+                .isInstanceOf(BufferSpaceException.class)
+                .hasMessageContainingAll(file.toString(), " MiB there", "aeron_dir");
     }
 
     @Test
