@@ -14,10 +14,19 @@ public final class StateFileException extends UncheckedIOException {
 
     /** The failure to write the file at this path. */
     public StateFileException(final String path, final IOException cause) {
-        super(
-                path + " cannot be written: " + reasonOf(cause) + ". Free some space on that file system, or repair"
-                        + " it and its permissions, or choose another system.state_dir",
-                cause);
+        super(path + " cannot be written: " + reasonOf(cause) + ". " + remedyFor(cause), cause);
+    }
+
+    /** Java has no class of its own for this failure. */
+    public static boolean lacksDescriptor(final IOException failure) {
+        return String.valueOf(failure.getMessage()).contains("Too many open files");
+    }
+
+    private static String remedyFor(final IOException cause) {
+        return lacksDescriptor(cause)
+                ? "Raise the limit on open files, or find what uses them up"
+                : "Free some space on that file system, or repair it and its permissions, or choose another"
+                        + " system.state_dir";
     }
 
     private static String reasonOf(final IOException cause) {

@@ -11,6 +11,7 @@ import io.totemic.config.ProtectionConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.core.StartOutlook;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.membership.StateFileException;
 import io.totemic.node.HostName;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.totem.keys.FileKeyStore;
@@ -77,6 +78,10 @@ final class StartFiles {
         } catch (final NoSuchFileException absent) {
             return Optional.of(StartOutlook.failure(file + " does not exist; copy it from another node"));
         } catch (final IOException unreadable) {
+            if (StateFileException.lacksDescriptor(unreadable)) {
+                // The next process has descriptors of its own.
+                return Optional.empty();
+            }
             return Optional.of(StartOutlook.failure(file + " cannot be read (" + unreadable.getMessage()
                     + "); make it a file that this node can read"));
         }

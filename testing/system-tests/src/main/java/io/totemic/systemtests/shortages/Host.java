@@ -69,6 +69,10 @@ final class Host {
         witness = start(here(List.of(witnessProgram.toString())));
     }
 
+    void startFurtherClient(final Path witnessProgram) {
+        start(here(List.of(witnessProgram.toString())));
+    }
+
     /** Starts a process that ends with this host. */
     NodeProcess start(final List<String> command) {
         final NodeProcess process = new NodeProcess(node, command, directory);

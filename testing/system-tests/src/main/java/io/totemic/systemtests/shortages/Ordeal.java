@@ -71,6 +71,9 @@ final class Ordeal {
                     engine.name() + " has formed no ring"
                             + host(VICTIM).daemon().lastOutput());
             squeeze.begin();
+            if (shortage == Shortage.DESCRIPTORS) {
+                host(VICTIM).startFurtherClient(witness);
+            }
             Thread.sleep(QUIET.toMillis());
             for (final Event event : Event.values()) {
                 if (!passes(event)) {

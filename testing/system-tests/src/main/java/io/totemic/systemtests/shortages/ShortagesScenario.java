@@ -76,13 +76,21 @@ public final class ShortagesScenario extends Scenario {
         final boolean holds = outcome.failed().isEmpty();
         report().claim(holds, "%s: Totemic %s", name, textOf(outcome));
         report().claim(
-                        outcome.log().stream().noneMatch(line -> line.matches(".*(InternalError|FATAL).*")),
+                        outcome.log().stream()
+                                .noneMatch(line -> line.matches(
+                                        ".*(InternalError|OutOfMemoryError|FATAL|shutdown was not completed).*")),
                         "%s: its log has no error of the JVM",
                         name);
         if (shortage == Shortage.SPACE) {
             report().claim(
                             outcome.log().stream().anyMatch(line -> line.contains("/run/totemic is full")),
                             "%s: its log names the folder",
+                            name);
+        }
+        if (shortage == Shortage.DESCRIPTORS) {
+            report().claim(
+                            outcome.log().stream().anyMatch(line -> line.contains("No descriptor is free")),
+                            "%s: its log says why a new client waits",
                             name);
         }
         if (!holds) {
