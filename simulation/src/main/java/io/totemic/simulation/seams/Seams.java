@@ -99,6 +99,16 @@ public abstract class Seams {
         return seams == null ? null : seams.draw();
     }
 
+    /** The same, for a caller that is known not to be initialising a class. */
+    protected abstract long drawInRun();
+
+    /** Pekko's number for a new actor. Tests spawn so many that {@link #draw} would take most of their time. */
+    public static Integer actorUid() {
+        final Seams seams = current();
+        // 0 means that an actor has no number.
+        return seams == null ? null : Integer.valueOf((int) seams.drawInRun() | 1);
+    }
+
     public static long anySeed() {
         return ThreadLocalRandom.current().nextLong();
     }

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.dispatch.Mailbox;
 
@@ -17,6 +18,7 @@ final class Actors {
     /** {@code name} is the same in each run. */
     record Actor(Context context, String name) {}
 
+    private static final Pattern MATERIALIZER = Pattern.compile("(?<=StreamSupervisor)-\\d+");
     private static final Actor UNKNOWN = new Actor(Context.SIMULATOR, "an actor that has stopped");
 
     /** Mailboxes are equal only to themselves. */
@@ -38,7 +40,7 @@ final class Actors {
             final Context sender = cell.actor() == null ? current : Context.SIMULATOR;
             final Context creator = starting.containsKey(cell.self()) ? starting.remove(cell.self()) : sender;
             // Pekko numbers the materializers of the whole JVM.
-            final String path = cell.self().path().toStringWithoutAddress().replaceAll("(StreamSupervisor)-\\d+", "$1");
+            final String path = MATERIALIZER.matcher(cell.self().path().toStringWithoutAddress()).replaceAll("");
             final Context context = new Context(home == null ? creator.owner() : home, creator.isUser() || mayBlock);
             byMailbox.put(mailbox, new Actor(context, "actor " + path));
         }

@@ -86,16 +86,19 @@ final class VirtualWorld extends Seams {
         return timeOfDay.apply(strands.current().context.owner());
     }
 
-    /** Each step has numbers of its own, so a cache that draws only in the first run of a JVM disturbs no other. */
     @Override
     protected Long draw() {
+        final boolean isEarly = randomStep != loop.steps() || draws < DRAWS_CHECKED;
+        return isEarly && Frames.isInitialising() ? null : Long.valueOf(drawInRun());
+    }
+
+    /** Each step has numbers of its own, so a cache that draws only in the first run of a JVM disturbs no other. */
+    @Override
+    protected long drawInRun() {
         if (randomStep != loop.steps()) {
             randomStep = loop.steps();
             random = new SplittableRandom(new SplittableRandom(seed * MIX + randomStep).nextLong());
             draws = 0;
-        }
-        if (draws < DRAWS_CHECKED && Frames.isInitialising()) {
-            return null;
         }
         draws++;
         return random.nextLong();

@@ -30,6 +30,7 @@ final class Hooks {
                     entry("java/time/Clock", "currentInstant(", "instant"),
                     // Chance.
                     entry("java/util/concurrent/ThreadLocalRandom", "nextSeed(", "nextLong"),
+                    entry("org/apache/pekko/actor/ActorCell$", "newUid(", "actorUid"),
                     entry("java/util/UUID", "randomUUID(", "randomUuid"),
                     entry(RANDOM, "next(", "nextBits", 0, 1),
                     exit(RANDOM, "<init>(J)", "seeded", 0),
