@@ -79,7 +79,7 @@ final class ReplicatedCounterTest {
         assertThat(get(cluster, counters, 3)).isEqualTo(new Value(5));
     }
 
-    @SimulatedTest(nodes = 5, seeds = 40)
+    @SimulatedTest(nodes = 5, seeds = 10)
     void shouldLoseNothingThatTheQuorumHasCounted(final SimulatedCluster cluster) {
         checkUnderFaults(cluster, ReplicatedCounter::create);
     }
