@@ -203,7 +203,7 @@ final class RingLoopTest {
             duty.waitingFrames = 0;
             loop.execute(() -> {
                 duty.waitingTurns = 5;
-                LockSupport.parkNanos(200_000_000);
+                stall(200_000_000);
             });
         });
         awaitTrue(() -> duty.steps.contains("alarm"));
@@ -231,7 +231,7 @@ final class RingLoopTest {
                     loop.execute(() -> {});
                 }
                 loop.execute(() -> steps.add("token"));
-                LockSupport.parkNanos(200_000_000);
+                stall(200_000_000);
             });
         });
         awaitTrue(() -> steps.size() == 2);
@@ -260,7 +260,7 @@ final class RingLoopTest {
                     }
                 },
                 failure -> {}));
-        loop.execute(() -> LockSupport.parkNanos(100_000_000));
+        loop.execute(() -> stall(100_000_000));
         for (int t = 0; t < threads; t++) {
             new Thread(() -> {
                         for (int i = 0; i < tasks; i++) {
@@ -513,6 +513,14 @@ final class RingLoopTest {
 
         idle.onData(1_000_000_000);
         assertThat(idle.nextWaitNs(false, 1_000_000_000)).isEqualTo(LoopIdle.YIELD);
+    }
+
+    /** A single park would end at once if another thread has just woken the loop. */
+    private static void stall(final long durationNs) {
+        final long endNs = System.nanoTime() + durationNs;
+        for (long leftNs = durationNs; leftNs > 0; leftNs = endNs - System.nanoTime()) {
+            LockSupport.parkNanos(leftNs);
+        }
     }
 
     private void onLoop(final Runnable task) {
