@@ -40,7 +40,9 @@ final class Actors {
             final Context sender = cell.actor() == null ? current : Context.SIMULATOR;
             final Context creator = starting.containsKey(cell.self()) ? starting.remove(cell.self()) : sender;
             // Pekko numbers the materializers of the whole JVM.
-            final String path = MATERIALIZER.matcher(cell.self().path().toStringWithoutAddress()).replaceAll("");
+            final String path = MATERIALIZER
+                    .matcher(cell.self().path().toStringWithoutAddress())
+                    .replaceAll("");
             final Context context = new Context(home == null ? creator.owner() : home, creator.isUser() || mayBlock);
             byMailbox.put(mailbox, new Actor(context, "actor " + path));
         }
