@@ -6,12 +6,16 @@ package io.totemic.payload;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
@@ -21,6 +25,9 @@ import java.util.function.Supplier;
  * that the application had earlier. Bytes do not say which form they have, so they are read as each in turn.
  */
 final class JacksonForms {
+
+    private static final int FIELDS_NAMED = 5;
+
     private final List<Supplier<ObjectWriter>> keyWriters;
     private final ObjectReader exact;
     private final List<Supplier<ObjectReader>> keyReaders;
@@ -122,6 +129,7 @@ final class JacksonForms {
         if (unwrapped != null) {
             return unwrapped;
         }
+        requireCommonField(bytes);
         try {
             return tolerant.get().readValue(bytes);
         } catch (final JsonProcessingException | IllegalArgumentException e) {
@@ -130,6 +138,41 @@ final class JacksonForms {
                 throw e;
             }
             return read;
+        }
+    }
+
+    /** Fields may come and go, but a value with none of them is one of another class, and would be read as a blank. */
+    private void requireCommonField(final byte[] bytes) throws IOException {
+        final List<String> names = new ArrayList<>();
+        try (JsonParser in = exact.createParser(bytes)) {
+            if (in.nextToken() != JsonToken.START_OBJECT) {
+                return;
+            }
+            for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+                if (!isForeign(name)) {
+                    return;
+                }
+                names.add(name);
+                in.nextToken();
+                in.skipChildren();
+            }
+        }
+        if (!names.isEmpty()) {
+            throw new IOException("the class has none of its fields "
+                    + names.stream().limit(FIELDS_NAMED).toList());
+        }
+    }
+
+    /** Asks the reader itself, which alone knows aliases, unwrapped fields and setters for any name. */
+    private boolean isForeign(final String name) {
+        try {
+            exact.readValue(JsonNodeFactory.instance.objectNode().putNull(name));
+            return false;
+        } catch (final UnrecognizedPropertyException unknown) {
+            return unknown.getKnownPropertyIds() != null
+                    && !unknown.getKnownPropertyIds().isEmpty();
+        } catch (final IOException | RuntimeException ofKnownField) {
+            return false;
         }
     }
 
