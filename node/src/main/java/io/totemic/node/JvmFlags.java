@@ -37,10 +37,11 @@ public final class JvmFlags {
                 String.valueOf(ProcessHandle.current().pid()));
         try {
             if (Files.exists(counters) && !Files.getFileStore(counters).type().equals("tmpfs")) {
-                MAIN.info(
-                        "The JVM keeps its counters in {}, and stops if that disk hangs. The JVM flag"
-                                + " -XX:+PerfDisableSharedMem prevents that",
-                        counters);
+                MAIN.atLevel(NodeLoggers.routine())
+                        .log(
+                                "The JVM keeps its counters in {}, and stops if that disk hangs. The JVM flag"
+                                        + " -XX:+PerfDisableSharedMem prevents that",
+                                counters);
             }
         } catch (final IOException unknown) {
             MAIN.debug("The file system of {} is not known: {}", counters, unknown.toString());

@@ -316,6 +316,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 publisher,
                 intake,
                 lease::toleratedPauseNs,
+                () -> ofFile.lateTurnSetting(),
                 membership,
                 trackerCommands,
                 holderCommands,

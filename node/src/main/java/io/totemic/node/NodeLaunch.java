@@ -72,7 +72,7 @@ record NodeLaunch(
         final var shares = new HeapShares(heapBytes, resources.budget().use().limitBytes(), clientBytes);
         NodeLoggers.get("totemic.MAIN").info("This is Totemic {}. {}", ThisBuild.text(), shares.sentence());
         // Pacemaker's test lab waits for the first two words.
-        TOTEM.info("Initializing transport (Aeron UDP).");
+        TOTEM.atLevel(NodeLoggers.routine()).log("Initializing transport (Aeron UDP).");
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(
@@ -177,12 +177,13 @@ record NodeLaunch(
             return settings;
         }
         final List<ClusterKey> keys = FileKeyStore.keys(protection.key());
-        TOTEM.info(
-                "Frames are encrypted with {} ({}), {} from {}",
-                protection.suite().title(),
-                protection.model().name().toLowerCase(Locale.ROOT),
-                keys,
-                protection.key());
+        TOTEM.atLevel(NodeLoggers.routine())
+                .log(
+                        "Frames are encrypted with {} ({}), {} from {}",
+                        protection.suite().title(),
+                        protection.model().name().toLowerCase(Locale.ROOT),
+                        keys,
+                        protection.key());
         return settings.with(new NodeSettings.Protection(keys, store.load(), protection.suite(), protection.model()));
     }
 }

@@ -376,6 +376,11 @@ public record NodeSettings(
         return Math.min(membership.tokenNs() / 5, silenceNs > 0 ? silenceNs / 2 : Long.MAX_VALUE);
     }
 
+    /** The setting that decides {@link #lateTurnNs}, as the log names it. */
+    public String lateTurnSetting() {
+        return lateTurnNs() < membership.tokenNs() / 5 ? "totemic.silence" : "token timeout";
+    }
+
     /** See {@link io.totemic.spi.NodeServices#replicaDeadline()}. */
     public Duration replicaLimit() {
         return Duration.ofNanos(silenceNs > 0 ? silenceNs : membership.consensusNs());

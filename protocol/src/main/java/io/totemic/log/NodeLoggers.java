@@ -6,6 +6,7 @@ package io.totemic.log;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * The loggers of all code, which keep names from users {@linkplain io.totemic.protocol.Shown#text text}.
@@ -20,7 +21,22 @@ public final class NodeLoggers {
 
     private static volatile boolean areAppendersQueued;
 
+    private static volatile Level routine = Level.DEBUG;
+
     private NodeLoggers() {}
+
+    /**
+     * The level of the steps of a healthy node. Operators of a daemon know them from Corosync, but they would only fill
+     * the log of an application.
+     */
+    public static Level routine() {
+        return routine;
+    }
+
+    /** Declares that this process is a daemon, which logs the steps of a healthy node. */
+    public static void showRoutine() {
+        routine = Level.INFO;
+    }
 
     /** The logger with this name. */
     public static Logger get(final String name) {

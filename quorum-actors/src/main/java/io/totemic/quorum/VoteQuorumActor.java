@@ -57,6 +57,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * The actor of the votequorum service of one node. Accepts {@link VoteQuorum.Command}, {@link ServiceEvent} and the
@@ -403,7 +404,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 && status.roster().cluster().isKnown()
                 && !status.roster().cluster().equals(lastCluster)) {
             lastCluster = status.roster().cluster();
-            VOTEQ.info("The identity of this cluster is {}", lastCluster);
+            VOTEQ.atLevel(NodeLoggers.routine()).log("The identity of this cluster is {}", lastCluster);
         }
     }
 
@@ -411,7 +412,8 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         final String sentence = status.explanation().sentence();
         if (!sentence.equals(lastSentence)) {
             lastSentence = sentence;
-            VOTEQ.info("{}", sentence);
+            VOTEQ.atLevel(status.verdict().isQuorate() ? NodeLoggers.routine() : Level.INFO)
+                    .log("{}", sentence);
         }
 
         if (status.verdict().isQuorate() != wasQuorate) {
@@ -461,6 +463,6 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     }
 
     private static void log(final String title, final NodeSet nodes) {
-        QUORUM.info("{}[{}]: {}", title, nodes.size(), nodes);
+        QUORUM.atLevel(NodeLoggers.routine()).log("{}[{}]: {}", title, nodes.size(), nodes);
     }
 }

@@ -120,7 +120,7 @@ public final class SyncBarrierActor extends AbstractBehavior<BarrierCommand> imp
 
     @Override
     public void reportSynchronised(final BarrierEffect.ReportSynchronised effect) {
-        MAIN.info("Completed service synchronization, ready to provide service.");
+        MAIN.atLevel(NodeLoggers.routine()).log("Completed service synchronization, ready to provide service.");
         holder.tell(new HolderCommand.Synchronised(effect.configuration().ringId()));
     }
 

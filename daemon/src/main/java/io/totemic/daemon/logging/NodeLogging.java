@@ -105,6 +105,7 @@ public final class NodeLogging {
         current = logging;
         logging.begin();
         NodeLoggers.trustAppenders();
+        NodeLoggers.showRoutine();
     }
 
     /** From now on, {@code recorder} receives all lines of the node, whatever their priority is. */

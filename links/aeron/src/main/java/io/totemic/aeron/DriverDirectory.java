@@ -151,7 +151,7 @@ final class DriverDirectory {
         }
         found.forEach((directory, pid) -> {
             if (isLeftover(directory, pid)) {
-                LOG.info("Removing {}, left by a node that was killed", directory);
+                LOG.atLevel(NodeLoggers.routine()).log("Removing {}, left by a node that was killed", directory);
                 release(directory);
             }
         });

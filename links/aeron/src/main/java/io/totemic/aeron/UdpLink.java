@@ -214,7 +214,8 @@ final class UdpLink implements AutoCloseable {
             final int headerBytes =
                     own.getAddress() instanceof Inet6Address ? IPV6_AND_UDP_HEADER_BYTES : IPV4_AND_UDP_HEADER_BYTES;
             paths = new PeerPaths(this, socket, monitor, limitBytes(carrier, headerBytes), headerBytes);
-            LOG.info("Listening at {}, UDP port {}", Shown.address(own.getAddress()), own.getPort());
+            LOG.atLevel(NodeLoggers.routine())
+                    .log("Listening at {}, UDP port {}", Shown.address(own.getAddress()), own.getPort());
         }
         if (carrier.isEmpty() && !isWaitReported) {
             LOG.warn(

@@ -33,7 +33,8 @@ final class LeaseLog {
         } else if (silenceNs != loggedSilenceNs) {
             loggedSilenceNs = silenceNs;
             if (silenceNs > 0) {
-                QUORUM.info("Nodes are excluded after {} ms of silence", millis(silenceNs));
+                QUORUM.atLevel(NodeLoggers.routine())
+                        .log("Nodes are excluded after {} ms of silence", millis(silenceNs));
             } else {
                 QUORUM.warn("totemic.silence is not in force: a member has not set it, has shorter timeouts, or"
                         + " runs a build without it");

@@ -61,7 +61,7 @@ final class FaultLog {
                 source == 0 ? "that names no node of the nodelist" : "of node " + Integer.toUnsignedString(source);
         if (fault == FrameFault.EPOCH || fault == FrameFault.HANDSHAKE) {
             // These occur at each start of a peer.
-            TOTEM.info(LINE, whose, reason, count);
+            TOTEM.atLevel(NodeLoggers.routine()).log(LINE, whose, reason, count);
         } else {
             TOTEM.warn(LINE, whose, reason, count);
         }

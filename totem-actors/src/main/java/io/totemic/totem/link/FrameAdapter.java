@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.slf4j.Logger;
@@ -52,6 +53,7 @@ public final class FrameAdapter implements LoopDuty {
     private final FrameIntake intake;
     private final FramePublisher publisher;
     private final LongSupplier resubscribeAfterNs;
+    private final Supplier<String> pauseSetting;
     private final ActorRef<MembershipActor.Command> membership;
     private final ActorRef<TrackerCommand> tracker;
     private final ActorRef<HolderCommand> holder;
@@ -71,6 +73,7 @@ public final class FrameAdapter implements LoopDuty {
      *
      * @param intake passes on only frames that are genuine and new
      * @param resubscribeAfterNs length of a pause, in ns, after which the ring has gone on without this node
+     * @param pauseSetting names the setting that makes the node tolerate longer pauses
      * @param pauses observes the pauses of the loop
      * @param failures terminates the node when the loop has failed
      */
@@ -79,6 +82,7 @@ public final class FrameAdapter implements LoopDuty {
             final FramePublisher publisher,
             final FrameIntake intake,
             final LongSupplier resubscribeAfterNs,
+            final Supplier<String> pauseSetting,
             final ActorRef<MembershipActor.Command> membership,
             final ActorRef<TrackerCommand> tracker,
             final ActorRef<HolderCommand> holder,
@@ -91,6 +95,7 @@ public final class FrameAdapter implements LoopDuty {
         this.intake = intake;
         known = new KnownIds(intake.configured());
         this.resubscribeAfterNs = resubscribeAfterNs;
+        this.pauseSetting = pauseSetting;
         links.onLastWill(this::onLastWill);
         this.membership = membership;
         this.tracker = tracker;
@@ -150,12 +155,12 @@ public final class FrameAdapter implements LoopDuty {
     @Override
     public void onPause(final Pause pause) {
         LOG.warn(
-                "Totemic ring loop was not scheduled (@{}) for {} ms (threshold is {} ms){}. Consider token "
-                        + "timeout increase.",
+                "Totemic ring loop was not scheduled (@{}) for {} ms (threshold is {} ms){}. Consider {} increase.",
                 System.currentTimeMillis(),
                 millis(pause.lengthNs()),
                 millis(pause.thresholdNs()),
-                pause.isMostlyGc() ? ", of which GC " + millis(pause.gcNs()) + " ms" : "");
+                pause.isMostlyGc() ? ", of which GC " + millis(pause.gcNs()) + " ms" : "",
+                pauseSetting.get());
         if (pause.lengthNs() >= resubscribeAfterNs.getAsLong()) {
             LOG.info("Process pause detected for {} ms, flushing membership messages.", millis(pause.lengthNs()));
             links.resubscribe();
