@@ -28,6 +28,18 @@ import java.util.stream.Stream;
  */
 @InternalApi
 public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean hasSpellings) {
+    /** Whether the other codec reads and writes entries as this one does. */
+    public boolean hasTypesOf(final EntryCodec<?, ?> other) {
+        return areAlike(keys, other.keys) && areAlike(values, other.values) && hasSpellings == other.hasSpellings;
+    }
+
+    private static boolean areAlike(final PayloadCodec<?> one, final PayloadCodec<?> other) {
+        return one.equals(other)
+                || (one instanceof SerializedPayloads<?> own
+                        && other instanceof SerializedPayloads<?> theirs
+                        && own.hasTypeOf(theirs));
+    }
+
     public EncodedKey key(final K key) {
         if (keys instanceof SerializedPayloads<K> own) {
             final byte[] bytes = own.encodeKey(key);

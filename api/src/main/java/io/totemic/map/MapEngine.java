@@ -31,7 +31,14 @@ public interface MapEngine {
             Duration timeout,
             ReplicationSettings<?, ?> replication,
             Usage usage,
-            boolean hasDirectCallbacks) {}
+            boolean hasDirectCallbacks) {
+
+        /** Whether these choices differ from the others in their codec at most. */
+        public boolean hasSettingsOf(final Choices<?, ?> other) {
+            return other.equals(
+                    new Choices<>(other.codec, limitBytes, timeout, replication, usage, hasDirectCallbacks));
+        }
+    }
 
     /** The way to the replica of this node. */
     interface LocalStore<K, V> extends MapStore<K, V> {

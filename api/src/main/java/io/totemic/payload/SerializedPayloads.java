@@ -98,6 +98,10 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
         }
     }
 
+    public boolean hasTypeOf(final SerializedPayloads<?> other) {
+        return type.equals(other.type);
+    }
+
     @Override
     public byte[] encode(final T message) {
         try {

@@ -23,5 +23,6 @@ public interface QueueEngine {
     /** What {@link QueueSettings} say. */
     record Choices<T>(PayloadCodec<T> codec, long limitBytes, Duration timeout, Optional<InstantSource> clock) {}
 
-    QueueStore open(TotemicNode node, String name, Choices<?> choices);
+    /** A handle that {@code isShared} goes beside any other, and then has the settings of that one. */
+    QueueStore open(TotemicNode node, String name, Choices<?> choices, boolean isShared);
 }

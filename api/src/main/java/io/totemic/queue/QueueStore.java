@@ -5,6 +5,7 @@
 package io.totemic.queue;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Hindrance;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
@@ -15,6 +16,7 @@ import io.totemic.replicated.StateKind;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -70,6 +72,11 @@ public interface QueueStore {
     }
 
     CompletionStage<?> destroy();
+
+    /** Empty unless this store is open, and has been refused what its consumers need. */
+    default Optional<Hindrance> hindrance() {
+        return Optional.empty();
+    }
 
     boolean isClosed();
 

@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.async.Hindrance;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
@@ -329,6 +330,12 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     @Override
     public CompletionStage<?> destroy() {
         return failures.watch(store.destroy());
+    }
+
+    /** Why the consumers of this handle get nothing; empty if nothing is known to be wrong. */
+    @InternalApi
+    public Optional<Hindrance> hindrance() {
+        return isClosed() ? Optional.of(new Hindrance("the queue is closed", true)) : store.hindrance();
     }
 
     @Override

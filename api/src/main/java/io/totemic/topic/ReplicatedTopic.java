@@ -9,22 +9,24 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 
 /**
- * The {@link Topic} of a node, which holds a replica of it. Open it on each node that is no keeper when the node
- * starts. Its subscribers read that replica, so they cost no messages.
+ * The {@link Topic} of a node, which holds a replica of it. Its subscribers read that replica, so they cost no
+ * messages. The nodes of the builder and keepers follow a topic by themselves; open it on all other nodes when they
+ * start.
  */
 public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> {
 
-    private final CompletionStage<Done> stopped;
+    private final Supplier<CompletionStage<Done>> stopped;
 
     @InternalApi
     public ReplicatedTopic(
             final String name,
             final TopicStore replica,
             final PayloadCodec<T> codec,
-            final CompletionStage<Done> stopped,
+            final Supplier<CompletionStage<Done>> stopped,
             final Activities activities) {
         super(name, replica, codec, activities);
         this.stopped = stopped;
@@ -38,15 +40,23 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
      */
     public static <T> ReplicatedTopic<T> open(
             final TotemicNode node, final String name, final TopicSettings<T> settings) {
-        return TopicEngine.get().open(node, name, settings.on(node));
+        return TopicEngine.get().open(node, name, settings.on(node), false);
+    }
+
+    /** Opens a further handle, which goes beside any other. Closing one of them leaves the others as they are. */
+    @InternalApi
+    public static <T> ReplicatedTopic<T> openShared(
+            final TotemicNode node, final String name, final PayloadCodec<T> codec) {
+        return TopicEngine.get()
+                .open(node, name, TopicSettings.of(codec).durable().on(node), true);
     }
 
     /**
-     * Closes the topic on this node. New calls fail at once, and pending ones after a second at most. Completes when
-     * the replica has handed over and stopped.
+     * Closes this handle. New calls fail at once. Completes when the pending ones have ended, and, unless the node
+     * keeps the topic, when the replica has handed over and stopped.
      */
     public CompletionStage<Done> closeAsync() {
         close();
-        return stopped;
+        return stopped.get();
     }
 }

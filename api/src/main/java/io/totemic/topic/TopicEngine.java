@@ -28,5 +28,6 @@ public interface TopicEngine {
             Duration timeout,
             ReplicationSettings<?, ?> replication) {}
 
-    <T> ReplicatedTopic<T> open(TotemicNode node, String name, Choices<T> choices);
+    /** A handle that {@code isShared} goes beside any other, and then has the settings of that one. */
+    <T> ReplicatedTopic<T> open(TotemicNode node, String name, Choices<T> choices, boolean isShared);
 }

@@ -5,6 +5,7 @@
 package io.totemic.topic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Hindrance;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -54,6 +55,11 @@ public interface TopicStore {
 
     /** Why there will be no more events here. */
     Optional<String> ended();
+
+    /** Empty unless this store is open, and has been refused what its subscribers need. */
+    default Optional<Hindrance> hindrance() {
+        return Optional.empty();
+    }
 
     boolean isClosed();
 

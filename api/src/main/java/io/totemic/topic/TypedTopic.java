@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.async.Hindrance;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
 import io.totemic.map.Refusals;
@@ -125,6 +126,12 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     @Override
     public CompletionStage<Void> destroy() {
         return failures.watch(store.destroy());
+    }
+
+    /** Why the subscribers of this handle get nothing; empty if nothing is known to be wrong. */
+    @InternalApi
+    public Optional<Hindrance> hindrance() {
+        return isClosed() ? Optional.of(new Hindrance("the topic is closed", true)) : store.hindrance();
     }
 
     @Override

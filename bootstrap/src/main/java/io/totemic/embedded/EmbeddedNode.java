@@ -30,8 +30,8 @@ import java.util.Collection;
  * }
  * </pre>
  *
- * <p>Maps and elections are opened at the first call for their name, and later calls return the same object. Safe from
- * any thread.
+ * <p>The node holds all maps, queues and topics of its cluster, whether or not its application uses them. The first
+ * call for a name opens a handle, and later calls return the same object. Safe from any thread.
  */
 public final class EmbeddedNode implements Coordinator, AutoCloseable {
 
@@ -43,8 +43,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
         this.exitHook = exitHook;
-
-        coordinator = new NodeCoordinator(totemic);
+        coordinator = new NodeCoordinator(totemic, totemic.system().settings().config());
     }
 
     /**
@@ -84,7 +83,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     }
 
     /**
-     * The durable map of this name. Call this on each node when it starts. For other settings use
+     * The durable map of this name. For other settings use
      * {@link ReplicatedMap#open} with {@link #totemic()}.
      *
      * @throws IllegalArgumentException if it is open with other types
@@ -95,7 +94,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     }
 
     /**
-     * The work queue of this name. Call this on each node when it starts. For other settings use
+     * The work queue of this name. For other settings use
      * {@link ReplicatedQueue#open} with {@link #totemic()}.
      *
      * @throws IllegalArgumentException if it is open with another type
@@ -106,7 +105,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     }
 
     /**
-     * The durable topic of this name. Call this on each node when it starts. For other settings use
+     * The durable topic of this name. For other settings use
      * {@link ReplicatedTopic#open} with {@link #totemic()}.
      *
      * @throws IllegalArgumentException if it is open with another type
@@ -137,7 +136,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
             final Collection<String> workloads,
             final Redundancy redundancy,
             final Roles.Listener listener) {
-        return Roles.open(totemic, name, workloads, redundancy, listener);
+        return Roles.open(totemic, resolve(name), workloads, redundancy, listener);
     }
 
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
@@ -146,7 +145,13 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
         return coordinator.isReady();
     }
 
-    /** The whole API. */
+    /** The name or key in the cluster that this one stands for; see {@link NodeBuilder#prefix}. */
+    @InternalApi
+    public String resolve(final String name) {
+        return coordinator.resolve(name);
+    }
+
+    /** The whole API, in which names have no {@linkplain NodeBuilder#prefix prefix}. */
     public Totemic totemic() {
         return totemic;
     }

@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
+import io.totemic.client.NamePrefix;
 import io.totemic.log.NodeLoggers;
 import io.totemic.node.HostName;
 import io.totemic.node.Libraries;
@@ -129,6 +130,26 @@ public final class NodeBuilder {
      */
     public NodeBuilder leaveOnExit(final boolean isOn) {
         return set(ExitHook.SETTING, isOn);
+    }
+
+    /**
+     * Whether the node holds all maps, queues and topics of the cluster, as it does by default. Otherwise it holds only
+     * those that its application has open, and a new one waits until the application opens it here too.
+     */
+    public NodeBuilder keepStates(final boolean isOn) {
+        return set(NodeCoordinator.KEEP, isOn);
+    }
+
+    /**
+     * Gives this application names of its own. With the prefix {@code billing/}, the queue {@code mails} is {@code
+     * billing/mails} in the cluster, and so it is with maps, topics, elections and the keys of locks. A name that has
+     * the prefix already stays as it is, and {@code ../shared/rates} means {@code shared/rates}.
+     *
+     * @throws IllegalArgumentException if it has a blank, a comma, a quote or an asterisk
+     */
+    public NodeBuilder prefix(final String text) {
+        final var unused = NamePrefix.of(text);
+        return set(NodeCoordinator.PREFIX, text);
     }
 
     /** Any other settings, with the keys of {@code reference.conf}. */

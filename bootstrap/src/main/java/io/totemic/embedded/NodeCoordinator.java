@@ -4,10 +4,13 @@
  */
 package io.totemic.embedded;
 
+import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.client.Coordinator;
 import io.totemic.client.Handles;
+import io.totemic.client.NamePrefix;
+import io.totemic.keeper.Keeper;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
@@ -33,25 +36,37 @@ import java.util.function.Supplier;
 @InternalApi
 public final class NodeCoordinator implements Coordinator {
 
+    static final String KEEP = "totemic.replicas.keep";
+    static final String PREFIX = "totemic.prefix";
+
     private final TotemicNode totemic;
+    private final NamePrefix prefix;
     private final Locks locks;
     private final Handles handles = new Handles();
     private final Map<String, LeaderElection> elections = new HashMap<>();
 
-    /** Opens the lock table that all such nodes have. */
-    public NodeCoordinator(final TotemicNode totemic) {
+    /** Opens the lock table that all such nodes have, and lets the node keep the states of the cluster. */
+    public NodeCoordinator(final TotemicNode totemic, final Config settings) {
         this.totemic = totemic;
+        prefix = NamePrefix.of(settings.getString(PREFIX));
+        if (settings.getBoolean(KEEP)) {
+            Keeper.startBesideApplication(totemic);
+        }
         locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
     }
 
     @Override
     public FencedLock lock(final String key) {
-        return locks.reentrantLock(key);
+        return locks.reentrantLock(resolve(key));
     }
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
-        return locks.readWriteLock(key);
+        return locks.readWriteLock(resolve(key));
+    }
+
+    String resolve(final String name) {
+        return prefix.resolve(name);
     }
 
     Locks locks() {
@@ -59,33 +74,38 @@ public final class NodeCoordinator implements Coordinator {
     }
 
     @Override
-    public <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
+    public <K, V> ReplicatedMap<K, V> map(final String given, final Class<K> keys, final Class<V> values) {
+        final String name = resolve(given);
         final Supplier<ReplicatedMap<K, V>> opener = () ->
                 ReplicatedMap.open(totemic, name, MapSettings.of(keys, values).durable());
         return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
     }
 
     @Override
-    public <T> WorkQueue<T> queue(final String name, final Class<T> type) {
+    public <T> WorkQueue<T> queue(final String given, final Class<T> type) {
+        final String name = resolve(given);
         final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, name, QueueSettings.of(type));
         return handles.open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, opener);
     }
 
     @Override
-    public <T> ReplicatedTopic<T> topic(final String name, final Class<T> values) {
+    public <T> ReplicatedTopic<T> topic(final String given, final Class<T> values) {
+        final String name = resolve(given);
         final Supplier<ReplicatedTopic<T>> opener = () ->
                 ReplicatedTopic.open(totemic, name, TopicSettings.of(values).durable());
         return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
     }
 
     @Override
-    public synchronized LeaderElection election(final String name) {
+    public synchronized LeaderElection election(final String given) {
+        final String name = resolve(given);
         elections.values().removeIf(LeaderElection::isClosed);
         return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
     }
 
     @Override
-    public synchronized LeaderElection election(final String name, final LeaderElection.Listener listener) {
+    public synchronized LeaderElection election(final String given, final LeaderElection.Listener listener) {
+        final String name = resolve(given);
         elections.values().removeIf(LeaderElection::isClosed);
         if (elections.containsKey(name)) {
             throw new IllegalStateException("this node stands in the election " + name + " already: close that first");

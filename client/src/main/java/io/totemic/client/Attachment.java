@@ -67,6 +67,8 @@ final class Attachment {
         void onLeft(String why);
     }
 
+    final Clusters clusters = new Clusters();
+
     private final Loop loop;
     private final SessionWish wish;
     private final List<String> servers;
@@ -201,6 +203,7 @@ final class Attachment {
     private void onOpening(final Transport.Line line, final Response response) {
         if (answerOf(response) instanceof Answer.SessionOpened opened) {
             Loop.LOG.info("Attached to node {} at {}", opened.node(), servers.get(server));
+            clusters.onAnswer(opened);
             session =
                     new Session(loop, server, line, opened, () -> Optional.ofNullable(isServing ? session.line : null));
             heartbeats = session.isLasting
@@ -295,7 +298,8 @@ final class Attachment {
         return listener.onMoving(epoch);
     }
 
-    void onPlaced() {
+    void onPlaced(final Answer.SessionOpened opened) {
+        clusters.onAnswer(opened);
         lastStatus = 0;
         setServing(true);
         listener.onResumed();

@@ -35,6 +35,7 @@ public final class ClientBuilder {
     private Duration sessionTimeout = Limits.SESSION_TIMEOUT;
     private String name;
     private boolean createsMaps = true;
+    private NamePrefix prefix = NamePrefix.NONE;
 
     ClientBuilder(final List<String> servers) {
         if (servers.isEmpty()) {
@@ -127,6 +128,18 @@ public final class ClientBuilder {
         return this;
     }
 
+    /**
+     * Gives this application names of its own. With the prefix {@code billing/}, the queue {@code mails} is {@code
+     * billing/mails} in the cluster, and so it is with maps, topics, elections and the keys of locks. A name that has
+     * the prefix already stays as it is, and {@code ../shared/rates} means {@code shared/rates}.
+     *
+     * @throws IllegalArgumentException if it has a blank, a comma, a quote or an asterisk
+     */
+    public ClientBuilder prefix(final String text) {
+        prefix = NamePrefix.of(text);
+        return this;
+    }
+
     /** Refuses calls to a map, queue or topic that does not exist, instead of having the keepers create it. */
     public ClientBuilder existingMapsOnly() {
         createsMaps = false;
@@ -158,7 +171,8 @@ public final class ClientBuilder {
                 new HttpTransport(shuffled, token, Optional.ofNullable(tls), Addresses::shuffled),
                 new SessionWish(name == null ? nameOfProcess() : name, sessionTimeout),
                 timeout,
-                createsMaps);
+                createsMaps,
+                prefix);
     }
 
     /** Asking the JDK for the name of the host would wait for a name server. */

@@ -121,9 +121,10 @@ final class ClientConsumer {
         left.end();
     }
 
-    private void onRefused(final String why) {
+    private void onRefused(final Answer.NotDone refusal) {
+        calls.onListenerRefused(refusal);
         if (!hasWarned) {
-            Loop.LOG.warn("A consumer of {} is waiting: {}", calls.state, why);
+            Loop.LOG.warn("A consumer of {} is waiting: {}", calls.state, refusal.explanation());
         }
         hasWarned = true;
         leave();
@@ -218,7 +219,7 @@ final class ClientConsumer {
                                 }
                                 if (result.answer() instanceof Answer.NotDone notDone
                                         && notDone.reason() != Reason.UNKNOWN) {
-                                    onRefused(notDone.explanation());
+                                    onRefused(notDone);
                                 } else {
                                     onAnswer.accept(result.answer());
                                 }
@@ -320,7 +321,7 @@ final class ClientConsumer {
                         .forEach(verdict -> verdict.complete(false));
                 news.jobs().forEach(this::start);
             } else if (answer instanceof Answer.NotDone notDone && notDone.reason() == Reason.REFUSED) {
-                onRefused(notDone.explanation());
+                onRefused(notDone);
             } else {
                 takeAfter(Attachment.PAUSE);
             }

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.Hindrance;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
@@ -181,6 +182,11 @@ final class ClientQueue implements QueueStore {
     @Override
     public CompletionStage<?> destroy() {
         return calls.destroy(lane, (session, ms) -> new Call.DestroyQueue(name, ms));
+    }
+
+    @Override
+    public Optional<Hindrance> hindrance() {
+        return calls.hindrance();
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.Hindrance;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
@@ -220,6 +221,7 @@ final class ClientTopic implements TopicStore {
         final boolean isGone = refusal.code() == null
                 ? refusal.reason() == Reason.REFUSED
                 : refusal.code().equals(Refusal.NO_SUCH_STATE.name());
+        calls.onListenerRefused(refusal);
         if (isClosed() || isGone) {
             return new NotDoneException(refusal.reason(), refusal.explanation());
         }
@@ -259,6 +261,11 @@ final class ClientTopic implements TopicStore {
     @Override
     public Optional<String> ended() {
         return isClosed() ? Optional.of("the topic is closed") : Optional.empty();
+    }
+
+    @Override
+    public Optional<Hindrance> hindrance() {
+        return calls.hindrance();
     }
 
     @Override

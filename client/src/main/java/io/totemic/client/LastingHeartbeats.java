@@ -220,6 +220,6 @@ final class LastingHeartbeats implements Heartbeats {
         session.onPlaced(at.server(), at.line(), opened);
         scout.onPlaced();
         step(fsm::onResumed);
-        attachment.onPlaced();
+        attachment.onPlaced(opened);
     }
 }

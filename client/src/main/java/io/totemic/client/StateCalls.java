@@ -4,18 +4,22 @@
  */
 package io.totemic.client;
 
+import io.totemic.async.Hindrance;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,6 +30,7 @@ import java.util.stream.Stream;
 /** The calls of a client to one replicated state, from its creation to its closing. Safe from any thread. */
 final class StateCalls {
     private static final Duration DRAIN = Duration.ofSeconds(1);
+    private static final int NEVER = -1;
 
     final Loop loop;
     final StateName state;
@@ -39,7 +44,16 @@ final class StateCalls {
     /** Completes when the closed handles of the same state have made their last calls. */
     private final CompletableFuture<?> earlierHandles;
 
-    private volatile boolean mayCreate;
+    private final boolean createsStates;
+
+    /** The value of {@link Clusters#changes} when the state has last answered. */
+    private volatile int existedIn = NEVER;
+
+    /** The same when this handle has last stored its limits, and what stores them again. */
+    private volatile int limitedIn = NEVER;
+
+    private volatile Runnable limitAgain = () -> {};
+    private volatile Optional<Answer.NotDone> refusal = Optional.empty();
     private volatile Runnable onSession = () -> {};
     private volatile Supplier<Stream<Call.KeptConsumer>> onMoving = Stream::empty;
     private volatile CompletableFuture<?> ownWork = CompletableFuture.completedFuture(null);
@@ -50,7 +64,7 @@ final class StateCalls {
             final ClientWatches watches,
             final StateName state,
             final Duration timeout,
-            final boolean mayCreate,
+            final boolean createsStates,
             final CompletableFuture<?> earlierHandles) {
         this.earlierHandles = earlierHandles;
         this.loop = loop;
@@ -58,7 +72,7 @@ final class StateCalls {
         this.watches = watches;
         this.state = state;
         this.timeout = timeout;
-        this.mayCreate = mayCreate;
+        this.createsStates = createsStates;
     }
 
     /** A lane that is resumed and closed with this state. */
@@ -71,6 +85,10 @@ final class StateCalls {
 
     /** Called by the loop when the node may serve again, or the session has ended. */
     void resume() {
+        if (limitedIn != NEVER && limitedIn != attachment.clusters.changes() && !isClosed()) {
+            limitedIn = NEVER;
+            limitAgain.run();
+        }
         lanes.forEach(Lane::send);
         onSession.run();
     }
@@ -88,13 +106,27 @@ final class StateCalls {
         return onMoving.get();
     }
 
-    /** False once the state has answered, so that a later call does not bring back one that was destroyed. */
+    /** False once the state has answered in this cluster, so that no later call brings back one that was destroyed. */
     boolean mayCreate() {
-        return mayCreate;
+        return createsStates && existedIn != attachment.clusters.changes();
     }
 
     void onExists() {
-        mayCreate = false;
+        existedIn = attachment.clusters.changes();
+        refusal = Optional.empty();
+    }
+
+    /** A node has refused a consumer or a subscriber, which goes on trying. */
+    void onListenerRefused(final Answer.NotDone answer) {
+        if (answer.reason() == Reason.REFUSED || answer.reason() == Reason.FULL) {
+            refusal = Optional.of(answer);
+        }
+    }
+
+    /** Why the consumers or subscribers of this handle get nothing, although the node serves. */
+    Optional<Hindrance> hindrance() {
+        return refusal.map(last ->
+                new Hindrance(last.explanation(), Refusal.NO_SUCH_STATE.name().equals(last.code())));
     }
 
     /** Completes on the loop, and fails with {@link NotDoneException}. Cancelling it withdraws the call. */
@@ -153,14 +185,18 @@ final class StateCalls {
         return reply;
     }
 
+    /** A client sets its limits in a new cluster again, as it would after a restart of its own. */
     CompletionStage<Void> setLimits(final Lane lane, final StateLimits limits) {
-        return callBack(
-                lane,
-                Lane.Kind.WRITE,
-                0,
-                (session, ms) ->
-                        new Call.SetLimits(state, mayCreate, ms, limits.bytes(), limits.events(), limits.ageSeconds()),
-                done -> null);
+        final Lane.Draft draft = (session, ms) ->
+                new Call.SetLimits(state, mayCreate(), ms, limits.bytes(), limits.events(), limits.ageSeconds());
+        return callBack(lane, Lane.Kind.WRITE, 0, draft, done -> {
+            limitAgain = () -> setLimits(lane, limits).exceptionally(failure -> {
+                Loop.LOG.warn("The limits of {} were not set again: {}", state, failure.getMessage());
+                return null;
+            });
+            limitedIn = attachment.clusters.changes();
+            return null;
+        });
     }
 
     CompletionStage<Void> destroy(final Lane lane, final Lane.Draft draft) {

@@ -139,6 +139,7 @@ public final class TotemicClient implements Coordinator {
     private final String name;
     private final Duration timeout;
     private final boolean createsStates;
+    private final NamePrefix prefix;
     private final Activities activities = new Activities();
     private final Handles handles = new Handles();
 
@@ -151,7 +152,12 @@ public final class TotemicClient implements Coordinator {
     private volatile boolean isClosed;
 
     TotemicClient(
-            final Transport transport, final SessionWish wish, final Duration timeout, final boolean createsStates) {
+            final Transport transport,
+            final SessionWish wish,
+            final Duration timeout,
+            final boolean createsStates,
+            final NamePrefix prefix) {
+        this.prefix = prefix;
         name = wish.name();
         this.timeout = timeout;
         this.createsStates = createsStates;
@@ -184,7 +190,7 @@ public final class TotemicClient implements Coordinator {
     @InternalApi
     public static TotemicClient over(final Transport transport, final String name, final Duration sessionTimeout) {
         final var wish = new SessionWish(Limits.checkedName(name), Limits.checkedSessionTimeout(sessionTimeout));
-        return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true);
+        return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true, NamePrefix.NONE);
     }
 
     /** Waits for the first session, or closes the client and throws. */
@@ -209,7 +215,7 @@ public final class TotemicClient implements Coordinator {
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
-        return locks.readWriteLock(key);
+        return locks.readWriteLock(prefix.resolve(key));
     }
 
     /**
@@ -238,7 +244,8 @@ public final class TotemicClient implements Coordinator {
     }
 
     private <T> CompletionStage<T> request(
-            final String key, final Mode mode, final Duration wait, final Function<Acquisition, T> result) {
+            final String given, final Mode mode, final Duration wait, final Function<Acquisition, T> result) {
+        final String key = prefix.resolve(given);
         ThreadLocks.check(key, wait);
         final LeasedLock.Wish wish = new LeasedLock.Wish(key, null, Objects.requireNonNull(mode, "mode"), wait);
         final Executor callbacks = loop.transport.callbacks();
@@ -303,7 +310,7 @@ public final class TotemicClient implements Coordinator {
                 name,
                 types,
                 SharedMap::isClosed,
-                calls -> new TypedMap<>(name, store.apply(calls), activities));
+                calls -> new TypedMap<>(calls.state.name(), store.apply(calls), activities));
     }
 
     @Override
@@ -322,9 +329,17 @@ public final class TotemicClient implements Coordinator {
     }
 
     private <T> Topic<T> topic(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
-        final Function<StateCalls, Topic<T>> typed =
-                calls -> new TypedTopic<>(name, new ClientTopic(calls), codec.get(), activities);
-        return open(TopicStore.KIND, name, List.of(type), Topic::isClosed, typed);
+        return open(TopicStore.KIND, name, List.of(type), Topic::isClosed, calls -> topicOn(calls, codec.get()));
+    }
+
+    private <T> TypedTopic<T> topicOn(final StateCalls calls, final PayloadCodec<T> codec) {
+        return new TypedTopic<>(calls.state.name(), new ClientTopic(calls), codec, activities);
+    }
+
+    /** A handle that no other call returns, so that only its holder ends its subscribers. */
+    @InternalApi
+    public <T> TypedTopic<T> ownTopic(final String name, final PayloadCodec<T> codec) {
+        return openOwn(TopicStore.KIND, prefix.resolve(name), calls -> topicOn(calls, codec));
     }
 
     @Override
@@ -343,46 +358,68 @@ public final class TotemicClient implements Coordinator {
     }
 
     private <T> WorkQueue<T> queue(final String name, final Object type, final Supplier<PayloadCodec<T>> codec) {
+        return open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, calls -> queueOn(calls, codec.get()));
+    }
+
+    private <T> TypedQueue<T> queueOn(final StateCalls calls, final PayloadCodec<T> codec) {
         final Transport threads = loop.transport;
-        final Function<StateCalls, WorkQueue<T>> typed = calls -> new TypedQueue<>(
-                name,
+        return new TypedQueue<>(
+                calls.state.name(),
                 new ClientQueue(calls, consumers),
-                codec.get(),
+                codec,
                 threads.callbacks(),
                 threads.handlers(),
                 activities);
-        return open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, typed);
+    }
+
+    /** A handle that no other call returns, so that only its holder ends its consumers. */
+    @InternalApi
+    public <T> TypedQueue<T> ownQueue(final String name, final PayloadCodec<T> codec) {
+        return openOwn(QueueStore.KIND, prefix.resolve(name), calls -> queueOn(calls, codec));
     }
 
     private synchronized <S> S open(
             final StateKind kind,
-            final String name,
+            final String given,
             final List<?> types,
             final Predicate<S> isOver,
             final Function<StateCalls, S> typed) {
         checkOpen();
-        return handles.open(kind, name, types, isOver, () -> {
-            final StateName state = new StateName(kind, name);
-            final CompletableFuture<?> earlier = CompletableFuture.allOf(undrained.stream()
-                    .filter(closed -> closed.state.equals(state))
-                    .map(StateCalls::whenDrained)
-                    .toArray(CompletableFuture<?>[]::new));
-            final var calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates, earlier);
-            final S opened = typed.apply(calls);
-            undrained.add(calls);
-            final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
-            return opened;
-        });
+        final String name = prefix.resolve(given);
+        return handles.open(kind, name, types, isOver, () -> openOwn(kind, name, typed));
+    }
+
+    private synchronized <S> S openOwn(final StateKind kind, final String name, final Function<StateCalls, S> typed) {
+        checkOpen();
+        kind.checkedGroupOf(name);
+        final StateName state = new StateName(kind, name);
+        final CompletableFuture<?> earlier = CompletableFuture.allOf(undrained.stream()
+                .filter(other -> other.state.equals(state) && other.isClosed())
+                .map(StateCalls::whenDrained)
+                .toArray(CompletableFuture<?>[]::new));
+        final var calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates, earlier);
+        final S opened = typed.apply(calls);
+        undrained.add(calls);
+        final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
+        return opened;
+    }
+
+    /** The name or key in the cluster that this one stands for; see {@link ClientBuilder#prefix}. */
+    @InternalApi
+    public String resolve(final String name) {
+        return prefix.resolve(name);
     }
 
     @Override
     public synchronized Election election(final String name) {
         elections.values().removeIf(Election::isClosed);
-        return elections.containsKey(name) ? elections.get(name) : election(name, new LeaderElection.Listener() {});
+        final Election known = elections.get(prefix.resolve(name));
+        return known != null ? known : election(name, new LeaderElection.Listener() {});
     }
 
     @Override
-    public synchronized Election election(final String name, final LeaderElection.Listener listener) {
+    public synchronized Election election(final String given, final LeaderElection.Listener listener) {
+        final String name = prefix.resolve(given);
         Candidate.ELECTIONS.checkedGroupOf(name);
         checkOpen();
         elections.values().removeIf(Election::isClosed);
@@ -410,7 +447,8 @@ public final class TotemicClient implements Coordinator {
         return askForLeader(election, false).whenCompleteAsync((leader, failure) -> {}, loop.transport.callbacks());
     }
 
-    private CompletableFuture<Optional<Leader>> askForLeader(final String election, final boolean isBlocking) {
+    private CompletableFuture<Optional<Leader>> askForLeader(final String given, final boolean isBlocking) {
+        final String election = prefix.resolve(given);
         Candidate.ELECTIONS.checkedGroupOf(election);
         checkOpen();
         final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), isBlocking);

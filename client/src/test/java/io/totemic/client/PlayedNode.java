@@ -151,7 +151,7 @@ final class PlayedNode implements Transport {
         }
         received.add(call);
         return call instanceof Call.OpenSession && !isFull
-                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, resumable)
+                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, resumable, null)
                 : answers.apply(call);
     }
 

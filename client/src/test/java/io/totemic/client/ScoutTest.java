@@ -23,7 +23,11 @@ final class ScoutTest {
     private final PlayedNode node = new PlayedNode(Call.VERSION);
     private final Loop loop = new Loop(node);
     private final Session session = new Session(
-            loop, 0, node.lineTo(0), new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true), Optional::empty);
+            loop,
+            0,
+            node.lineTo(0),
+            new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true, null),
+            Optional::empty);
     private final List<String> moves = new ArrayList<>();
     private final Scout scout = new Scout(loop, session, (found, why) -> moves.add(why));
 
@@ -77,7 +81,7 @@ final class ScoutTest {
     @Test
     void shouldGoHomeOnlyWhenTheRingHasBeenCalmForAWhile() {
         node.answers = call -> new Answer.Checked(1, List.of(), List.of(), null);
-        session.onPlaced(0, session.line, new Answer.SessionOpened("s", 2, 10_000, Call.VERSION, true));
+        session.onPlaced(0, session.line, new Answer.SessionOpened("s", 2, 10_000, Call.VERSION, true, null));
         scout.onPlaced();
         for (int change = 0; change < 20; change++) {
             scout.pause();

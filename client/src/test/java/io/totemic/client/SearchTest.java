@@ -30,7 +30,7 @@ final class SearchTest {
                 new Class<?>[] {Attachment.Listener.class},
                 (self, method, values) -> null);
         final Attachment attachment = new Attachment(loop, new SessionWish("a", Duration.ofSeconds(10)), deaf);
-        final var opened = new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true);
+        final var opened = new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true, null);
         final Session session = new Session(loop, 0, (calls, onResponse) -> () -> {}, opened, Optional::empty);
         return Search.forAnyNode(loop, attachment, session, found::add);
     }

@@ -132,7 +132,7 @@ final class VersionsTest {
                 return new Answer.Checked(1, List.of(), List.of(), null);
             }
             if (call instanceof Call.ResumeSession) {
-                return new Answer.SessionOpened("s", 1, 10_000, to, true);
+                return new Answer.SessionOpened("s", 1, 10_000, to, true, null);
             }
             return call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
         };

@@ -70,7 +70,7 @@ final class WithoutPekkoTest {
 
         private Answer answer(final Call call) {
             if (call instanceof Call.OpenSession) {
-                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null);
+                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null, null);
             }
             if (call instanceof Call.Heartbeat) {
                 return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null, null);

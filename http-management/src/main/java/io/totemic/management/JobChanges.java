@@ -16,19 +16,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.slf4j.Logger;
 
-/** Retries and cancels jobs for operators. It needs no class of the application, so keepers can do it too. */
+/** Retries, cancels and purges jobs for operators. It needs no class of the application, so keepers can do it too. */
 final class JobChanges {
 
     private static final Logger LOG = NodeLoggers.get("totemic.REPLICA");
 
     /** Below the 20 s after which Pekko gives up a request. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    /** So many are removed well within that time, and leave room for the calls of the application. */
+    private static final int PURGED_AT_ONCE = 2_000;
 
     enum Change {
         RETRY,
@@ -44,6 +48,26 @@ final class JobChanges {
     /** Answers 504 if the change may have been made. After any other error it has not. */
     static CompletionStage<HttpResponse> make(
             final OpenStates open, final Change change, final String name, final String id, final String sender) {
+        final String absence = "queue " + name + " has no " + (change == Change.RETRY ? "dead job " : "job ") + id;
+        return with(open, name, queue -> {
+            LOG.info("queue {}: {} of job {} was requested over HTTP by {}", name, change.label(), id, sender);
+            return (change == Change.RETRY ? queue.retry(id) : queue.cancel(id))
+                    .thenApply(isMade -> isMade
+                            ? HttpResponse.create().withStatus(StatusCodes.NO_CONTENT)
+                            : JsonAnswers.error(StatusCodes.CONFLICT, absence));
+        });
+    }
+
+    /** Removes some of the jobs that wait, and says how many are left for further requests. */
+    static CompletionStage<HttpResponse> purge(final OpenStates open, final String name, final String sender) {
+        return with(open, name, queue -> {
+            LOG.warn("queue {}: a purge was requested over HTTP by {}", name, sender);
+            return queue.purge(PURGED_AT_ONCE).thenApply(purged -> JsonAnswers.of(StatusCodes.OK, purged));
+        });
+    }
+
+    private static CompletionStage<HttpResponse> with(
+            final OpenStates open, final String name, final Function<ProxyQueue, CompletionStage<HttpResponse>> work) {
         final Optional<ProxyQueue> queue = Stream.of(QueueStore.KIND.groupOf(name), name)
                 .flatMap(group -> open.find(group, ProxyQueue.class).stream())
                 .findFirst();
@@ -54,14 +78,9 @@ final class JobChanges {
         if (obstacle.isPresent()) {
             return refuse(StatusCodes.SERVICE_UNAVAILABLE, "queue " + name + " does not serve: " + obstacle.get());
         }
-        LOG.info("queue {}: {} of job {} was requested over HTTP by {}", name, change.label(), id, sender);
-        final String absence = "queue " + name + " has no " + (change == Change.RETRY ? "dead job " : "job ") + id;
-        return (change == Change.RETRY ? queue.get().retry(id) : queue.get().cancel(id))
+        return work.apply(queue.get())
                 .toCompletableFuture()
                 .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApply(isMade -> isMade
-                        ? HttpResponse.create().withStatus(StatusCodes.NO_CONTENT)
-                        : JsonAnswers.error(StatusCodes.CONFLICT, absence))
                 .exceptionally(JobChanges::answerTo);
     }
 

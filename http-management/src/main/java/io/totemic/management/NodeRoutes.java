@@ -117,6 +117,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         }
         add("/cluster/retry-job", state.change(JobChanges.Change.RETRY));
         add("/cluster/cancel-job", state.change(JobChanges.Change.CANCEL));
+        add("/cluster/purge-queue", state.purge());
         add("/cluster/backup", budget.download(state.backup()));
         add("/cluster/recovery", state.recovery());
         add("/metrics", shared.of(metrics.routes()));

@@ -19,6 +19,7 @@ import io.totemic.replicated.StateKind;
 import io.totemic.roles.RolesType;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaRegistry.Inspection;
 import io.totemic.spi.StateType;
@@ -122,7 +123,7 @@ final class StateLists {
         resources = NodeResources.of(replicas);
         all = resources.registry().inspect();
 
-        isKeeper = resources.registry().keeping().isKeeper();
+        isKeeper = resources.registry().keeping().host() != Keeping.Host.NONE;
         uses = resources.budget().states().stream()
                 .collect(Collectors.toMap(StateUse::group, use -> use, (one, other) -> one));
     }

@@ -118,6 +118,15 @@ final class StateRoutes extends AllDirectives {
                 queue -> required("id", id -> completeWithFuture(JobChanges.make(open, change, queue, id, sender))));
     }
 
+    Route purge() {
+        return at("purge-queue", post(() -> guard.own(sender -> RequestBodies.read(body -> purgeQueue(sender)))));
+    }
+
+    private Route purgeQueue(final String sender) {
+        final OpenStates open = NodeResources.of(replicas).openStates();
+        return required("queue", queue -> completeWithFuture(JobChanges.purge(open, queue, sender)));
+    }
+
     Route backup() {
         return at(
                 "backup",

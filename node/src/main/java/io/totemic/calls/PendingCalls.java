@@ -170,6 +170,10 @@ public final class PendingCalls {
     private volatile Executor answers = DIRECTLY;
     private volatile ServiceEnd refusal;
     private CallPool pool = CallPool.unlimited();
+
+    /** Null unless somebody waits for the last answer. */
+    private Runnable onAnswered;
+
     private int count;
     private long pendingBytes;
     private long unansweredBytes;
@@ -373,6 +377,7 @@ public final class PendingCalls {
         final boolean isFirst = unanswered.remove(call);
         unansweredBytes -= isFirst ? call.bytes : 0;
         admitFromLine();
+        checkAnswered();
         return isFirst;
     }
 
@@ -395,6 +400,20 @@ public final class PendingCalls {
         refusal = isFirst ? reason : refusal;
         admitFromLine();
         return isFirst;
+    }
+
+    /** Runs {@code action}, which must only pass that on, once no call is unanswered. Call {@link #refuse} first. */
+    public synchronized void whenAnswered(final Runnable action) {
+        onAnswered = action;
+        checkAnswered();
+    }
+
+    private void checkAnswered() {
+        if (onAnswered != null && unanswered.isEmpty()) {
+            final Runnable action = onAnswered;
+            onAnswered = null;
+            action.run();
+        }
     }
 
     /** Whether no more calls are admitted. */

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class Account implements AutoCloseable {
     private final StateBudget budget;
     private final String group;
-    private final boolean isDurable;
+    private volatile boolean isDurable;
     private final int windowBytes;
     private final Runnable onTailTooLong;
     private final Alarm alarm = new Alarm();
@@ -96,6 +96,11 @@ public final class Account implements AutoCloseable {
             alarm.onFill(use(0).warning(), use(0).describe()).run();
             budget.onAlarmChanged(group);
         }
+    }
+
+    /** The replica of a keeper has learnt whether it stores its state. */
+    public void onDurability(final boolean isStored) {
+        isDurable = isStored;
     }
 
     /** The log tail has this length. Returns the length that it may have. */

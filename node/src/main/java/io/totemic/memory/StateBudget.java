@@ -62,6 +62,11 @@ public final class StateBudget {
     /** However small the budget is, a node may open so many states. */
     private static final int STATES_MIN = 256;
 
+    /** Each state costs a round at each change of the ring, so a node keeps only so many for other applications. */
+    private static final int SPARES_MAX = 200;
+
+    private static final int SPARES_MIN = 16;
+
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     /** The shares are worked out again when the states have changed by this fraction of the budget. */
     private static final int REVIEW_STEPS = 256;
@@ -362,6 +367,31 @@ public final class StateBudget {
                 : Optional.of("it needs " + Fill.of(bytes) + ", and other states take " + Fill.of(heldBytes)
                         + " of this keeper's budget of " + Fill.of(ledger.ownBudget())
                         + ": give the keeper a larger heap or " + Fill.SETTING);
+    }
+
+    /** How many states the node of an application may hold that nobody uses. As many again may be in use elsewhere. */
+    public synchronized int sparesMax() {
+        return (int) Math.min(SPARES_MAX, Math.max(SPARES_MIN, ledger.ownBudget() / 8 / REPLICA_BYTES));
+    }
+
+    /** Whether the size of this state is known, from another node or from the notes of this one. */
+    public synchronized boolean counts(final String group) {
+        return ledger.bytesOfState(group) > 0;
+    }
+
+    /**
+     * Why the node of an application has no room for a spare; empty if it has. All states count, because the
+     * application may open any of them later.
+     *
+     * @param uncountedBytes what the state may need, if its size is not known
+     */
+    public synchronized Optional<String> refusalOfSpare(final String group, final long uncountedBytes) {
+        final long allBytes = ledger.usedBytes() + uncountedBytes;
+        return ledger.bytesOfState(group) + uncountedBytes <= REPLICA_BYTES
+                        || allBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
+                ? Optional.empty()
+                : Optional.of("all states together may need " + Fill.of(allBytes) + ", and this node has a budget of "
+                        + Fill.of(ledger.ownBudget()) + ": give it a larger heap or " + Fill.SETTING);
     }
 
     // For replicas.

@@ -132,13 +132,17 @@ public final class InventoryGroup {
     private synchronized FileInventory withUntold(
             final FileInventory told, final SortedMap<String, List<GroupMember>> groups) {
         final SortedMap<String, NodeSet> untold = new TreeMap<>();
+        final SortedMap<String, NodeSet> open = new TreeMap<>();
         groups.forEach((name, joined) -> {
+            if (told.files().containsKey(RecordFiles.nameOf(name))) {
+                open.put(RecordFiles.nameOf(name), nodesOf(joined));
+            }
             final NodeSet older = nodesOf(joined).minus(members);
             if (!doAllTell && name.startsWith(MapStore.KIND.prefix()) && !older.isEmpty()) {
                 untold.put(name, older);
             }
         });
-        return new FileInventory(told.files(), untold, told.silent());
+        return new FileInventory(told.files(), open, untold, told.silent());
     }
 
     private static NodeSet nodesOf(final List<GroupMember> members) {
@@ -217,8 +221,8 @@ public final class InventoryGroup {
         if (question.awaited == null) {
             question.result.completeExceptionally(new IllegalStateException("the ring carries no messages"));
         } else {
-            question.result.complete(
-                    new FileInventory(question.files, new TreeMap<>(), question.awaited.plus(question.gone)));
+            question.result.complete(new FileInventory(
+                    question.files, new TreeMap<>(), new TreeMap<>(), question.awaited.plus(question.gone)));
         }
     }
 }

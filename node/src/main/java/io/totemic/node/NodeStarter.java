@@ -181,8 +181,8 @@ public final class NodeStarter implements NodeLifecycle {
     private CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
         settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
         if (settings.cluster().system().isKeeper()) {
-            TOTEM.warn("totemic.keep has no effect in an application, which holds the states that it opens:"
-                    + " only totemic node can be a keeper");
+            TOTEM.warn("totemic.keep has no effect in an application: only totemic node can be a keeper. A node of"
+                    + " the builder or of the starter keeps the states of the cluster by itself");
         }
         return start(
                 settings,

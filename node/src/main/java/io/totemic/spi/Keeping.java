@@ -4,32 +4,57 @@
  */
 package io.totemic.spi;
 
+import io.totemic.Replicas;
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 
-/** What the keeper of a node and its replicas tell each other. Empty on other nodes. Safe from any thread. */
+/** What the keeper of a node and its replicas tell each other. Safe from any thread. */
 public final class Keeping {
 
-    /** The group of all keepers. It carries no messages. */
+    /** The group of the daemons that are keepers. It carries no messages. */
     public static final String KEEPERS = "totemic.keepers";
 
     /** The group of the daemons that keep nothing although their ring has replicas. It carries no messages. */
     public static final String VOTERS = "totemic.voters";
 
+    /** Where a keeper runs. */
+    public enum Host {
+        /** The node holds only what its application opens. */
+        NONE,
+        DAEMON,
+        /** The keeper holds the states that the application on its node does not have open. */
+        APPLICATION
+    }
+
     /** What one replica reports to the keeper that has opened it. */
     public static final class Note {
+        private final Runnable wake;
+        private final CompletableFuture<Void> adopted = new CompletableFuture<>();
         private volatile boolean isUsed;
         private volatile boolean isNew;
         private volatile boolean hasNoLocks;
-        private volatile List<GroupMember> erasers = List.of();
+        private volatile boolean isRead;
+        private volatile boolean isTakenOver;
+        private volatile boolean isDestroyed;
+        private volatile boolean isUnneeded;
 
-        private Note() {}
+        private Note(final Runnable wake) {
+            this.wake = wake;
+        }
 
         /** A command was applied, or a client has asked for the state. */
         public void onUse() {
@@ -61,39 +86,82 @@ public final class Keeping {
             return isNew || hasNoLocks;
         }
 
-        /** The state was destroyed, and these members stay in its group only until they have erased it. */
-        public void onDestroyed(final List<GroupMember> members) {
-            erasers = List.copyOf(members);
+        /** The replica has read its file, or has failed to. From now on the budget knows the size of the state. */
+        public void onRead() {
+            isRead = true;
         }
 
-        /** Empty unless the state was destroyed. */
-        public List<GroupMember> erasers() {
-            return erasers;
+        public boolean isRead() {
+            return isRead;
+        }
+
+        public void onDestroyed() {
+            isDestroyed = true;
+        }
+
+        public boolean isDestroyed() {
+            return isDestroyed;
+        }
+
+        /** The replica has found that it should not have followed, and wants to be closed. */
+        public void onUnneeded() {
+            if (!isUnneeded) {
+                isUnneeded = true;
+                wake.run();
+            }
+        }
+
+        public boolean isUnneeded() {
+            return isUnneeded;
+        }
+
+        /** Completes if the application goes on with this replica, which from then on has a say in the settings. */
+        public CompletionStage<Void> whenAdopted() {
+            return adopted;
+        }
+
+        public boolean isAdopted() {
+            return adopted.isDone();
+        }
+
+        /** Whether the application has adopted this replica, or has replaced it by one with other settings. */
+        public boolean isTakenOver() {
+            return isTakenOver;
         }
     }
 
     private final Map<String, Note> notes = new ConcurrentHashMap<>();
-    private volatile NodeSet keepers = NodeSet.EMPTY;
-    private volatile Map<String, String> missing = Map.of();
-
+    private final Set<String> stored = new ConcurrentSkipListSet<>();
+    private final Set<String> declined = new ConcurrentSkipListSet<>();
+    private final Map<String, List<GroupMember>> leavers = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
+    private volatile Host host = Host.NONE;
+    private volatile ClusterId cluster = ClusterId.NONE;
+    private volatile boolean isClusterPending;
+    private volatile NodeSet keepers = NodeSet.EMPTY;
+    private volatile List<Replicas.Status> missing = List.of();
 
     Keeping() {}
 
-    /** This node is a keeper from now on. */
-    public void begin() {
-        missing = Map.of(KEEPERS, "the keeper is looking for its states");
+    /** This node has a keeper from now on. */
+    public void begin(final Host where) {
+        host = where;
+        missing = List.of(new Replicas.Status(KEEPERS, false, "the keeper is looking for its states"));
         begun.complete(null);
     }
 
-    /** Completes if this node becomes a keeper. */
+    public Host host() {
+        return host;
+    }
+
+    /** Completes if this node gets a keeper. */
     public CompletionStage<Void> whenBegun() {
         return begun;
     }
 
-    /** Makes the next replica of this group that of a keeper. */
-    public Note add(final String group) {
-        final Note note = new Note();
+    /** Makes the next replica of this group that of a keeper. {@code wake} runs when the keeper should look at it. */
+    public Note add(final String group, final Runnable wake) {
+        final Note note = new Note(wake);
         notes.put(group, note);
         return note;
     }
@@ -108,26 +176,95 @@ public final class Keeping {
         return Optional.ofNullable(notes.get(group));
     }
 
-    /** Updates which nodes of the ring are keepers. */
+    /** The application goes on with the keeper's replica of this group, if there is one, or else replaces it. */
+    void onTakenOver(final String group, final boolean isAdopted) {
+        final Note note = notes.remove(group);
+        if (note != null) {
+            note.isTakenOver = true;
+            if (isAdopted) {
+                note.adopted.complete(null);
+            }
+        }
+    }
+
+    /** This node has a file of this state, or is about to write one. */
+    public void onStored(final String group) {
+        if (host != Host.NONE) {
+            stored.add(group);
+        }
+    }
+
+    /** A live view of the states that are on the disk. */
+    public Set<String> stored() {
+        return Collections.unmodifiableSet(stored);
+    }
+
+    /** This state is destroyed or was never wanted, and these members of its group are about to leave. */
+    public void onGone(final String group, final List<GroupMember> members) {
+        if (host != Host.NONE) {
+            leavers.put(group, List.copyOf(members));
+            stored.remove(group);
+        }
+    }
+
+    /** What {@link #onGone} was told since the last call. */
+    public SortedMap<String, List<GroupMember>> takeLeavers() {
+        final SortedMap<String, List<GroupMember>> taken = new TreeMap<>(leavers);
+        taken.forEach(leavers::remove);
+        return taken;
+    }
+
+    /** Updates whether the keeper beside an application is not to follow this state in memory. */
+    public void setDeclined(final String group, final boolean isDeclined) {
+        if (isDeclined && host == Host.APPLICATION) {
+            declined.add(group);
+        } else {
+            declined.remove(group);
+        }
+    }
+
+    /** The states that are declined, among these that other nodes have open. The others are forgotten. */
+    public Set<String> declinedAmong(final Set<String> groups) {
+        declined.retainAll(groups);
+        return Set.copyOf(declined);
+    }
+
+    /** The members of the ring count by this roster. */
+    public void onRoster(final AgreedRoster roster) {
+        cluster = roster.isSettled() ? roster.cluster() : cluster;
+        isClusterPending = !roster.votes().isEmpty() && !cluster.isKnown();
+    }
+
+    /** The cluster whose states the keeper holds. Its clients create theirs again in another one. */
+    public ClusterId cluster() {
+        return cluster;
+    }
+
+    /** Whether {@link #cluster} is not known yet, but will be. */
+    public boolean isClusterPending() {
+        return isClusterPending;
+    }
+
+    /** Updates which daemons of the ring are keepers. */
     public void keepers(final NodeSet now) {
         keepers = now;
     }
 
-    /** Whether this node is a keeper that has found its states. */
+    /** Whether this node is a daemon with a keeper that has found its states. */
     public boolean isKeeper() {
-        return !keepers.isEmpty();
+        return host == Host.DAEMON && !keepers.isEmpty();
     }
 
     public NodeSet keepers() {
         return keepers;
     }
 
-    /** Updates which groups the keeper should have and has not, each with the reason. They count as not serving. */
-    public void missing(final Map<String, String> now) {
-        missing = Map.copyOf(now);
+    /** Updates which groups the keeper should have and has not. */
+    public void missing(final List<Replicas.Status> now) {
+        missing = List.copyOf(now);
     }
 
-    Map<String, String> missing() {
+    List<Replicas.Status> missing() {
         return missing;
     }
 

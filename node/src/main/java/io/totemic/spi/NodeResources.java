@@ -34,10 +34,11 @@ public final class NodeResources implements Replicas.Source {
     private final Activities activities = new Activities();
     private final HeldLocks heldLocks = new HeldLocks();
     private final FencingTokens fencingTokens = new FencingTokens();
-    private final OpenStates openStates = new OpenStates();
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget(StateTypes::titleOf, new SizesFile(files));
-    private final ReplicaRegistry registry = new ReplicaRegistry(budget);
+    private final Keeping keeping = new Keeping();
+    private final OpenStates openStates = new OpenStates(keeping, budget::sparesMax);
+    private final ReplicaRegistry registry = new ReplicaRegistry(budget, keeping, openStates);
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;

@@ -45,6 +45,11 @@ public interface OpenState {
 
     boolean isClosed();
 
+    /** Whether the replica will never serve again, because it is closed or has failed. */
+    default boolean hasEnded() {
+        return isClosed();
+    }
+
     void close();
 
     CompletionStage<?> whenStopped();

@@ -86,6 +86,7 @@ public final class ReplicaRegistry {
         private final long number;
         private final ActorRef<ReplicaCommand> replica;
         private volatile Status status;
+        private volatile boolean isStuck;
         private volatile boolean needsFile;
         private volatile boolean mayBeSecond;
         private volatile boolean isClosing;
@@ -109,6 +110,13 @@ public final class ReplicaRegistry {
         /** Updates whether the replica serves, and the reason if it does not. */
         public void status(final boolean isServing, final String reason) {
             status = new Status(status.group(), isServing, reason);
+            isStuck = false;
+        }
+
+        /** The replica does not serve, and waiting will not change that. */
+        public void stuck(final String reason) {
+            isStuck = true;
+            status = new Status(status.group(), false, reason);
         }
 
         /** Updates which nodes this replica knows to be sick. */
@@ -132,7 +140,10 @@ public final class ReplicaRegistry {
         }
 
         private Status status() {
-            return stalled.isEmpty() ? status : new Status(status.group(), false, "the replica does not respond");
+            if (!stalled.isEmpty()) {
+                return new Status(status.group(), false, "the replica does not respond");
+            }
+            return isStuck ? ofStuck(status.group(), status.reason()) : status;
         }
 
         /** The replica needs the file of its group, which has one user at a time. */
@@ -182,8 +193,8 @@ public final class ReplicaRegistry {
 
         /** The replica has failed. That is its status until another replica of its group starts. */
         public void fail(final String reason) {
-            failures.put(status.group(), reason);
-            status(false, reason);
+            failures.put(status.group(), ofStuck(status.group(), reason));
+            stuck(reason);
         }
 
         private CompletableFuture<?> depart() {
@@ -203,16 +214,19 @@ public final class ReplicaRegistry {
     private final ConcurrentHashMap<Long, Registration> registrations = new ConcurrentHashMap<>();
 
     private final List<String> expected = new CopyOnWriteArrayList<>();
-    private final Map<String, String> failures = new ConcurrentHashMap<>();
+    private final Map<String, Status> failures = new ConcurrentHashMap<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Delay> delays = new CopyOnWriteArraySet<>();
     private final HostedSessions sessions = new HostedSessions();
-    private final Keeping keeping = new Keeping();
     private final StateBudget budget;
+    private final Keeping keeping;
+    private final OpenStates open;
     private Watch watch;
 
-    ReplicaRegistry(final StateBudget budget) {
+    ReplicaRegistry(final StateBudget budget, final Keeping keeping, final OpenStates open) {
         this.budget = budget;
+        this.keeping = keeping;
+        this.open = open;
     }
 
     public Keeping keeping() {
@@ -221,7 +235,8 @@ public final class ReplicaRegistry {
 
     /** The status of all replicas, sorted by group. */
     public List<Status> status() {
-        final Map<String, String> reasons = new TreeMap<>(keeping.missing());
+        final Map<String, Status> reasons = new TreeMap<>();
+        keeping.missing().forEach(status -> reasons.put(status.group(), status));
         reasons.putAll(failures);
         final Set<String> absent = new TreeSet<>(expected);
         absent.addAll(reasons.keySet());
@@ -231,9 +246,14 @@ public final class ReplicaRegistry {
                 .forEach(registration -> all.add(registration.status()));
         all.forEach(status -> absent.remove(status.group()));
         absent.forEach(group ->
-                all.add(new Status(group, false, reasons.getOrDefault(group, "it is not a member of its group"))));
+                all.add(reasons.getOrDefault(group, new Status(group, false, "it is not a member of its group"))));
         delays.forEach(delay -> all.replaceAll(delay::applyTo));
         return all.stream().sorted(Comparator.comparing(Status::group)).toList();
+    }
+
+    /** A state that the application does not use must not take the application out of service. */
+    private Status ofStuck(final String group, final String reason) {
+        return new Status(group, open.isSpare(group), reason);
     }
 
     /** One replica of each group, sorted by group. */
@@ -346,8 +366,7 @@ public final class ReplicaRegistry {
      * @throws IllegalArgumentException if no group can have this name
      */
     public Runnable expect(final String group) {
-
-        budget.checkRoomToOpen(expected.size());
+        budget.checkRoomToOpen(expected.size() - open.spares());
         expected.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
         return () -> {

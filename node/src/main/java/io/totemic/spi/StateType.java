@@ -45,9 +45,9 @@ public interface StateType {
         return true;
     }
 
-    /** Whether all nodes and clients use the state of this group, so that a keeper never closes it. */
-    default boolean isDefault(final String group) {
-        return false;
+    /** The state that all nodes and clients use. A keeper opens it by itself, and never closes it. */
+    default Optional<String> defaultGroup() {
+        return Optional.empty();
     }
 
     /** What operators see of a state whose replica has this content. */

@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Engines;
 import io.totemic.replicated.StateKind;
+import io.totemic.storage.RecordFiles;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -59,12 +60,19 @@ public final class StateTypes {
         return of(group).filter(type -> group.startsWith(type.kind().prefix()));
     }
 
+    /** Whether the state file with this name may be one that a keeper can hold. */
+    public static boolean mayBeKept(final String fileName) {
+        return ALL.stream()
+                .anyMatch(type ->
+                        RecordFiles.mayHaveTitleWith(fileName, type.kind().prefix()));
+    }
+
     public static StateKind kindOf(final String group) {
         return find(group).map(Map.Entry::getKey).orElse(MACHINES);
     }
 
     public static boolean isDefault(final String group) {
-        return of(group).filter(type -> type.isDefault(group)).isPresent();
+        return of(group).flatMap(StateType::defaultGroup).filter(group::equals).isPresent();
     }
 
     /** As its user knows the state, such as {@code election billing}. */

@@ -160,8 +160,13 @@ public final class RecordFiles {
                 ready));
     }
 
+    /** The length of the file with this name; 0 if there is none. */
+    public CompletionStage<Long> lengthOf(final String name) {
+        return withOther(name, RecordFile::lengthBytes);
+    }
+
     /**
-     * Decodes the first record of a file that nobody is writing, with the number of its format. Empty if there is no
+     * Decodes the first record of a file, with the number of its format. Empty if there is no
      * intact record. Reads the whole file.
      */
     public <T> CompletionStage<Optional<T>> readFirst(final String name, final BiFunction<byte[], Integer, T> decode) {
@@ -189,8 +194,17 @@ public final class RecordFiles {
 
     /** A name that people recognise. The checksum tells titles apart that differ only in case or in other signs. */
     public static String nameOf(final String title) {
-        final String readable = title.replaceAll("^\\W|[^\\w.-]", "_");
+        final String readable = readableOf(title);
         return readable.substring(0, Math.min(readable.length(), READABLE_CHARACTERS)) + "-"
                 + HexFormat.of().toHexDigits(RecordFormat.checksum(title.getBytes(StandardCharsets.UTF_8))) + ENDING;
+    }
+
+    /** Whether the file with this name may have a title that begins with this short prefix. */
+    public static boolean mayHaveTitleWith(final String name, final String prefix) {
+        return name.startsWith(readableOf(prefix));
+    }
+
+    private static String readableOf(final String title) {
+        return title.replaceAll("^\\W|[^\\w.-]", "_");
     }
 }

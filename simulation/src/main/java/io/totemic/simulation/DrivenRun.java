@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
@@ -449,6 +450,11 @@ public final class DrivenRun {
      */
     public String hash() {
         return TraceHash.of(trace, scheduling.digest());
+    }
+
+    /** The settings of the actor system in which the nodes run. */
+    public Config systemSettings() {
+        return system.shared().settings().config();
     }
 
     /** Ends all nodes and actors. Returns whether the actor system can be used for another run. */

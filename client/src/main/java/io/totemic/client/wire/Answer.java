@@ -69,8 +69,9 @@ public interface Answer {
      *
      * @param version the latest one that client and node both speak. A node of version 1 sends none
      * @param resumable true if the session outlives its node; otherwise null
+     * @param cluster the identity of the cluster, which a restore changes; null if the node does not tell it
      */
-    record SessionOpened(String session, long node, long timeoutMs, Integer version, Boolean resumable)
+    record SessionOpened(String session, long node, long timeoutMs, Integer version, Boolean resumable, String cluster)
             implements Answer {}
 
     /**

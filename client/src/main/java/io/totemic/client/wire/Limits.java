@@ -41,7 +41,7 @@ public final class Limits {
     public static final int LOCKS_IN_SESSION_MAX = 1_024;
     public static final int WATCHES_IN_SESSION_MAX = 256;
 
-    public static final int CONSUMERS_IN_SESSION_MAX = 32;
+    public static final int CONSUMERS_IN_SESSION_MAX = 256;
 
     private Limits() {}
 

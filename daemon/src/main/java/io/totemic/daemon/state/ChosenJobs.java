@@ -4,9 +4,12 @@
  */
 package io.totemic.daemon.state;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.shell.EntryCommand;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -58,5 +61,19 @@ final class ChosenJobs {
             }
         }
         return status;
+    }
+
+    /** Removes as many jobs as wait at the beginning, so that it ends beside busy producers too. Returns how many. */
+    static long purge(final NodeClient node, final String queue) throws IOException {
+        long removed = 0;
+        long wanted = Long.MAX_VALUE;
+        while (removed < wanted) {
+            try (InputStream body = node.send("POST", "purge-queue?queue=" + DataCommand.encode(queue))) {
+                final JsonNode answer = new ObjectMapper().readTree(body);
+                removed += answer.path("removed").asLong();
+                wanted = Math.min(wanted, removed + answer.path("left").asLong());
+            }
+        }
+        return removed;
     }
 }

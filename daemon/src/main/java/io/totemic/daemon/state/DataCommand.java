@@ -147,6 +147,14 @@ public final class DataCommand {
         return runForStatus(() -> jobs.change(node, "cancel-job", id -> out().println("Cancelled " + id), err()));
     }
 
+    @Command(name = "purge", description = "Empty a queue. Running and repeated jobs stay, and so do its consumers.")
+    int purge(@Mixin final NodeClient node, @Parameters(paramLabel = "QUEUE") final String queue) {
+        return runForStatus(() -> {
+            out().println("Removed " + ChosenJobs.purge(node, queue) + " jobs");
+            return ExitStatus.OK;
+        });
+    }
+
     @Command(name = "backup", description = "Write all durable state of a running cluster to a file.")
     int backup(
             @Mixin final NodeClient node,

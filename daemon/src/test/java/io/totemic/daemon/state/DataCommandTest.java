@@ -15,6 +15,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Write;
 import io.totemic.queue.Redelivery;
+import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
 import io.totemic.roles.Redundancy;
@@ -26,6 +27,7 @@ import java.io.StringWriter;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -161,8 +163,8 @@ final class DataCommandTest {
         assertThat(run(0, "list" + node)).contains("import roles no 1 ", "redundant=1", "mails queue yes 3 ");
         assertThat(run(0, "locks" + node)).doesNotContain("import");
         assertThat(run(0, "events alerts" + withToken)).contains(" disk yes full");
-        for (final String guarded :
-                List.of("events alerts", "jobs mails", "jobs mails --dead", "retry mails b", "cancel mails b")) {
+        for (final String guarded : List.of(
+                "events alerts", "jobs mails", "jobs mails --dead", "retry mails b", "cancel mails b", "purge mails")) {
             assertThat(run(1, guarded + node)).contains("401");
         }
         assertThat(run(2, "retry mails" + withToken)).contains("--all-dead");
@@ -173,6 +175,14 @@ final class DataCommandTest {
                 .doesNotContain("a&1");
         assertThat(run(0, "cancel mails --all-dead" + withToken).lines()).containsExactly("Cancelled b", "Cancelled c");
         assertThat(run(0, "jobs mails" + withToken)).hasLineCount(2).contains("a&1 ready 0 ");
+
+        final WorkQueue<String> backlog = cluster.node(1).queue("backlog", String.class);
+        IntStream.range(0, 4_500).forEach(any -> backlog.put("old"));
+        backlog.repeat("nightly", "", Schedule.every(Duration.ofDays(1)))
+                .toCompletableFuture()
+                .join();
+        assertThat(run(0, "purge backlog" + withToken)).contains("Removed 4500 jobs");
+        assertThat(run(0, "jobs backlog" + withToken)).hasLineCount(2).contains("nightly");
 
         cluster.isolate(1);
         awaitUntil(() -> run(0, "jobs mails --json" + withToken).contains("\"isCurrent\":false"));

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.ConfigFactory;
 import io.totemic.daemon.Daemon;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
@@ -92,7 +93,37 @@ final class WholeBackupTest {
     }
 
     @Test
+    void shouldHaveAMapThatTheApplicationOpensNoMore() throws IOException {
+        write("orders");
+        write("open invoices");
+        cluster.stop(1).stop(2);
+        start();
+        write("orders");
+        serve();
+
+        assertThat(DataCommandTest.run(0, backUp))
+                .contains("totemic.map/open invoices")
+                .doesNotContain("partial");
+    }
+
+    @Test
+    void shouldLeaveOutAStateMachineThatNoNodeRunsAndSaySo() throws IOException {
+        write("orders");
+        for (final int node : List.of(1, 2)) {
+            final NodeFolder folder = new NodeFolder(cluster.stateDirectory(node), NodeId.of(node));
+            Files.writeString(
+                    folder.replicas().resolve(RecordFiles.nameOf("ledger")), "only its classes can read this");
+        }
+        serve();
+
+        assertThat(DataCommandTest.run(0, backUp))
+                .contains("totemic.map/orders", "state machine ledger is left out, because most nodes do not run it");
+    }
+
+    @Test
     void shouldNameWhatItLacksAndKeepTheEarlierFile() throws IOException {
+        cluster.stop(1).stop(2).withConfig(ConfigFactory.parseString("totemic.replicas.keep = off"));
+        start();
         write("orders");
         write("open invoices");
         serve();

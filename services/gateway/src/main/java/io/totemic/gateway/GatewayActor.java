@@ -347,6 +347,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         } else if (call instanceof Call.CloseSession close
                 && SessionId.parse(close.session()).isPresent()) {
             refuseNewWork(question);
+        } else if (needsIdentity(call)) {
+            question.refuse(Reason.NOT_READY, "the nodes have not yet agreed on the identity of their cluster");
         } else if (sessionOf(call) != null && !isAdmittedBySession(question)) {
             question.answer(endOf(sessions.find(sessionOf(call)), question.rights()));
         } else if (call instanceof Call.ToState write
@@ -363,6 +365,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     Refusal.CLIENTS_NOT_EXPECTED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
         }
+    }
+
+    /** A client that was told no identity would not notice that the cluster has been replaced. */
+    private boolean needsIdentity(final Call call) {
+        return (call instanceof Call.OpenSession || call instanceof Call.ResumeSession)
+                && NodeServices.of(node).registry().keeping().isClusterPending()
+                && isServing()
+                && canSessionsLast();
     }
 
     private static boolean seeksAdmission(final Call call) {

@@ -9,8 +9,10 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
+import io.totemic.protocol.ClusterId;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
+import io.totemic.spi.NodeServices;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.HashMap;
@@ -151,12 +153,15 @@ final class Sessions {
     }
 
     private Answer opened(final ClientSession session, final int version) {
+        final ClusterId cluster =
+                NodeServices.of(parts.node).registry().keeping().cluster();
         return new Answer.SessionOpened(
                 session.id,
                 parts.node.self().unsigned(),
                 session.timeout().toMillis(),
                 version,
-                session.visits.map(any -> true).orElse(null));
+                session.visits.map(any -> true).orElse(null),
+                cluster.isKnown() ? cluster.toString() : null);
     }
 
     /** Closes a lasting session in any epoch, even if this node has never had it. */

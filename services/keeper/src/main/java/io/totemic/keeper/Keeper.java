@@ -5,6 +5,8 @@
 package io.totemic.keeper;
 
 import io.totemic.TotemicNode;
+import io.totemic.annotation.InternalApi;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,7 +14,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * Makes a node hold a replica of each map, queue or the like that another member of its ring opens, and of each that
- * it has on disk. The node must open none by itself. The keeper ends with its node.
+ * it has on disk. The keeper ends with its node.
  *
  * <p>Safe from any thread. Source: {@code docs/decisions/0111-keepers.md}.
  */
@@ -21,16 +23,27 @@ public final class Keeper {
     private final Desk desk;
     private final ActorRef<KeeperActor.Command> actor;
 
-    private Keeper(final TotemicNode node) {
+    private Keeper(final TotemicNode node, final Keeping.Host host) {
+        NodeServices.of(node).registry().keeping().begin(host);
+        NodeServices.of(node).budget().onKeeping();
         desk = new Desk(NodeServices.of(node));
         actor = node.services().spawn(KeeperActor.create(node, desk), "totemic-keeper");
     }
 
     /** Makes this node, real or simulated, a keeper. Call it once. */
     public static Keeper start(final TotemicNode node) {
-        NodeServices.of(node).registry().keeping().begin();
-        NodeServices.of(node).budget().onKeeping();
-        return new Keeper(node);
+        return new Keeper(node, Keeping.Host.DAEMON);
+    }
+
+    /**
+     * Makes the node of an application hold the maps, queues and topics that the application does not have open, unless
+     * the node has a keeper already.
+     */
+    @InternalApi
+    public static void startBesideApplication(final TotemicNode node) {
+        if (NodeServices.of(node).registry().keeping().host() == Keeping.Host.NONE) {
+            final var unused = new Keeper(node, Keeping.Host.APPLICATION);
+        }
     }
 
     /**

@@ -12,19 +12,24 @@ import io.totemic.keeper.core.Holdings;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
+import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.StateType;
 import io.totemic.spi.StateTypes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -34,6 +39,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Reads the directory of groups again and again, and opens and closes states as {@link Holdings} says. */
 final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
@@ -45,17 +51,23 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     /** Each attempt interrupts the other replicas for a round, so a replica that has failed is not opened at once. */
     private static final long REOPENED_AFTER_NS = Duration.ofSeconds(30).toNanos();
 
+    /** An application may have closed thousands of maps. */
+    private static final int REFUSALS_LOGGED = 10;
+
     sealed interface Command {}
 
     record Look() implements Command {}
 
     private record ListFiles() implements Command {}
 
-    private record Listed(List<String> groups) implements Command {}
+    private record Listed(Map<String, Long> fileBytes) implements Command {}
 
     private record NotListed(Throwable failure) implements Command {}
 
-    private record Seen(Map<String, List<GroupMember>> directory) implements Command {}
+    private record VerdictReceived(QuorumStatus status) implements Command {}
+
+    /** {@code held} are the states that were open on this node before the directory was read. */
+    private record Seen(Map<String, List<GroupMember>> directory, Set<String> held) implements Command {}
 
     private record NodeEnded() implements Command {}
 
@@ -63,6 +75,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private final TotemicNode node;
     private final Desk desk;
     private final Keeping keeping;
+    private final OpenStates states;
+    private final Room room;
+    private final boolean isDaemon;
     private final SchedulerClock clock;
     private final Holdings holdings = new Holdings();
     private final Map<String, Long> stoppedAtNs = new TreeMap<>();
@@ -71,6 +86,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private boolean isReading = true;
 
     private boolean isLookDue;
+    private boolean hasHadQuorum;
 
     static Behavior<Command> create(final TotemicNode node, final Desk desk) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new KeeperActor(context, timers, node, desk)));
@@ -86,17 +102,27 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         this.node = node;
         this.desk = desk;
         keeping = NodeServices.of(node).registry().keeping();
+        states = NodeServices.of(node).openStates();
+        room = new Room(NodeServices.of(node), desk);
+        isDaemon = keeping.host() == Keeping.Host.DAEMON;
         clock = SchedulerClock.of(context.getSystem());
-        final ActorRef<Command> self = context.getSelf();
         // A new ring may bring states, and the keeper must not seem ready without them.
+        final CompletionStage<?> subscribed = NodeServices.of(node)
+                .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
+                        VoteQuorum.VerdictChanged.class, changed -> new VerdictReceived(changed.status()))));
+        context.pipeToSelf(
+                (isDaemon ? joinKeepers() : subscribed).thenRun(() -> {}),
+                (joined, failure) -> failure == null ? new ListFiles() : new NodeEnded());
+    }
+
+    private CompletionStage<?> joinKeepers() {
+        final ActorRef<Command> self = getContext().getSelf();
         final MemberListener onRing = events -> {
             if (events.stream().anyMatch(MemberEvent.ConfigurationChanged.class::isInstance)) {
                 self.tell(new Look());
             }
         };
-        context.pipeToSelf(
-                node.joinForProcess(Keeping.KEEPERS, 0, onRing, self, 0),
-                (joined, failure) -> failure == null ? new ListFiles() : new NodeEnded());
+        return node.joinForProcess(Keeping.KEEPERS, 0, onRing, self, 0);
     }
 
     @Override
@@ -106,6 +132,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                 .onMessage(Listed.class, this::onListed)
                 .onMessage(NotListed.class, this::onNotListed)
                 .onMessage(Look.class, message -> look())
+                .onMessage(VerdictReceived.class, this::onVerdict)
                 .onMessage(Seen.class, this::onSeen)
                 .onMessage(NodeEnded.class, message -> Behaviors.stopped())
                 .build();
@@ -114,13 +141,14 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private Behavior<Command> list() {
         getContext()
                 .pipeToSelf(
-                        StoredStates.in(NodeServices.of(node).resources().files()),
-                        (groups, failure) -> failure == null ? new Listed(groups) : new NotListed(failure));
+                        StoredStates.in(NodeServices.of(node).resources().files(), keeping.host()),
+                        (lengths, failure) -> failure == null ? new Listed(lengths) : new NotListed(failure));
         return this;
     }
 
     private Behavior<Command> onListed(final Listed listed) {
-        listed.groups.forEach(holdings::onAsked);
+        listed.fileBytes.keySet().forEach(keeping::onStored);
+        room.onListed(listed.fileBytes);
         isReading = false;
         return look();
     }
@@ -131,10 +159,21 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         return this;
     }
 
+    /** The default table waits for the takeover delay when it begins, which should be over before a client comes. */
+    private Behavior<Command> onVerdict(final VerdictReceived received) {
+        keeping.onRoster(received.status.roster());
+        if (isDaemon && received.status.verdict().isQuorate() && !hasHadQuorum) {
+            hasHadQuorum = true;
+            StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));
+        }
+        return look();
+    }
+
     private Behavior<Command> look() {
         isLookDue = isReading;
         if (!isReading) {
             isReading = true;
+            final long nowNs = clock.nowNs();
             final Set<String> requests = desk.requests();
             final Set<String> serving = NodeServices.of(node).registry().status().stream()
                     .filter(Replicas.Status::isServing)
@@ -142,17 +181,29 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                     .collect(Collectors.toSet());
             desk.open()
                     .forEach((group, kept) -> review(group, kept, requests.contains(group), serving.contains(group)));
+            // In this order: a state is reported as gone before its replica ends.
+            final Set<String> held = states.heldGroups();
+            keeping.takeLeavers().forEach((group, members) -> holdings.onGone(group, members, nowNs));
+            keeping.stored().stream().filter(group -> !held.contains(group)).forEach(holdings::onAsked);
             requests.forEach(holdings::onAsked);
             getContext()
                     .pipeToSelf(
-                            node.groups(), (groups, failure) -> failure == null ? new Seen(groups) : new NodeEnded());
+                            node.groups(),
+                            (groups, failure) -> failure == null ? new Seen(groups, held) : new NodeEnded());
         }
         return this;
     }
 
     private void review(final String group, final Kept kept, final boolean isRequested, final boolean isServing) {
         final long nowNs = clock.nowNs();
-        if (!kept.state().isClosed()) {
+        if (kept.note().isTakenOver()
+                || (kept.note().isDestroyed() && kept.state().isClosed())) {
+            holdings.onClosed(group);
+            close(group);
+        } else if (kept.note().isUnneeded()) {
+            holdings.onOrphaned(group, nowNs);
+            close(group);
+        } else if (!kept.state().isClosed()) {
             if (kept.note().isNew()) {
                 holdings.onNew(group);
             }
@@ -162,9 +213,6 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
             } else if (!isBlank) {
                 holdings.onUnknownContent(group);
             }
-        } else if (!kept.note().erasers().isEmpty()) {
-            holdings.onDestroyed(group, kept.note().erasers(), nowNs);
-            close(group);
         } else if (isRequested || nowNs - stoppedAtNs.computeIfAbsent(group, same -> nowNs) >= REOPENED_AFTER_NS) {
             holdings.onStopped(group);
             close(group);
@@ -179,31 +227,33 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         keeping.keepers(Keeping.nodesIn(Keeping.KEEPERS, seen.directory));
         final Holdings.Plan plan = holdings.plan(othersIn(seen.directory), keeping.keepers(), clock.nowNs());
         for (final String group : plan.toClose()) {
-            REPLICA.info("{}: closed, because it is empty and unused, and only keepers have it open", group);
+            REPLICA.atLevel(NodeLoggers.routine())
+                    .log("{}: closed, because it is empty and unused, and only keepers have it open", group);
             close(group);
         }
-        final boolean knowsSizes = NodeServices.of(node)
-                .budget()
-                .hasHeard(Keeping.nodesIn(StateBudget.GROUP, seen.directory).minus(NodeSet.of(node.self())));
+        final NodeSet others =
+                Keeping.nodesIn(StateBudget.GROUP, seen.directory).minus(NodeSet.of(node.self()));
         final Map<String, String> refused = new TreeMap<>();
         final Map<String, String> postponed = new TreeMap<>();
-        for (final String group : plan.toOpen()) {
-            if (knowsSizes) {
-                open(group).ifPresent(reason -> refused.put(group, reason));
-            } else {
-                postponed.put(group, "the keeper is waiting for the other nodes to tell its size");
-            }
-        }
+        plan.toOpen().stream().filter(group -> !seen.held.contains(group)).forEach(group -> room.delayOf(group, others)
+                .ifPresentOrElse(
+                        reason -> postponed.put(group, reason), () -> open(group, seen.directory.containsKey(group))
+                                .ifPresent(reason -> refused.put(group, reason))));
         report(refused, postponed);
         isReading = false;
         timers.startSingleTimer(new Look(), INTERVAL);
         return isLookDue ? look() : this;
     }
 
+    /** An application needs no replica of a lock table that it does not use, since locks go by votes. */
     private Map<String, List<GroupMember>> othersIn(final Map<String, List<GroupMember>> directory) {
+        final Set<String> declined = keeping.declinedAmong(directory.keySet());
         final Map<String, List<GroupMember>> others = new TreeMap<>();
         directory.forEach((group, members) -> {
-            if (StateTypes.ofKept(group).isPresent()) {
+            if (StateTypes.ofKept(group)
+                            .filter(type -> isDaemon || type.holdsData())
+                            .isPresent()
+                    && !declined.contains(group)) {
                 others.put(
                         group,
                         members.stream()
@@ -214,39 +264,53 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         return others;
     }
 
-    /** Returns why the state is not opened; empty if it is. */
-    private Optional<String> open(final String group) {
-        final Optional<String> refusal =
-                NodeServices.of(node).budget().refusalToHold(group, desk.open().keySet());
+    /** Returns why the state is refused; empty if it is open now. */
+    private Optional<String> open(final String group, final boolean isOpenElsewhere) {
+        final Optional<String> refusal = room.refusalOf(group, isOpenElsewhere);
         if (refusal.isPresent()) {
             return refusal;
         }
+        room.onOpening(group);
         try {
-            final StateType type = StateTypes.ofKept(group).orElseThrow();
-            final Keeping.Note note = keeping.add(group);
-            desk.onOpened(group, new Kept(type.keep(node, type.kind().nameOf(group)), note));
+            states.keep(group, () -> keep(group)).ifPresent(kept -> {
+                desk.onOpened(group, kept);
+                holdings.onOpened(group, clock.nowNs());
+                REPLICA.atLevel(NodeLoggers.routine()).log("{}: opened by the keeper", group);
+            });
+            return Optional.empty();
         } catch (final IllegalStateException | IllegalArgumentException refused) {
-            keeping.remove(group);
             return Optional.of(refused.getMessage());
         }
-        holdings.onOpened(group, clock.nowNs());
-        REPLICA.info("{}: opened by the keeper", group);
-        return Optional.empty();
+    }
+
+    private Kept keep(final String group) {
+        final ActorRef<Command> self = getContext().getSelf();
+        final StateType type = StateTypes.ofKept(group).orElseThrow();
+        final Keeping.Note note = keeping.add(group, () -> self.tell(new Look()));
+        try {
+            return new Kept(type.keep(node, type.kind().nameOf(group)), note);
+        } catch (final RuntimeException refused) {
+            keeping.remove(group);
+            throw refused;
+        }
     }
 
     private void close(final String group) {
         stoppedAtNs.remove(group);
-        desk.remove(group).state().close();
-        keeping.remove(group);
+        final Kept kept = desk.remove(group);
+        states.letGo(group, kept.state(), kept.note());
     }
 
     private void report(final Map<String, String> refused, final Map<String, String> postponed) {
         final Set<String> known = desk.refuse(refused);
-        final Map<String, String> missing = new TreeMap<>(postponed);
+        final List<Replicas.Status> missing = new ArrayList<>();
+        postponed.forEach((group, reason) -> missing.add(new Replicas.Status(group, false, reason)));
         refused.forEach((group, reason) -> {
-            missing.put(group, "it is not kept, because " + reason);
-            if (!known.contains(group)) {
-                REPLICA.error("{}: {}", group, missing.get(group));
+            // An application can serve without a state that it does not use.
+            missing.add(new Replicas.Status(group, !isDaemon, "it is not kept, because " + reason));
+            if (!known.contains(group) && (isDaemon || missing.size() <= REFUSALS_LOGGED)) {
+                REPLICA.atLevel(isDaemon ? Level.ERROR : Level.WARN)
+                        .log("{}: it is not kept, because {}", group, reason);
             }
         });
         keeping.missing(missing);

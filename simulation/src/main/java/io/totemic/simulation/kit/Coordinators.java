@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * The coordinators of the running nodes. Once a test has used one, each node but the keepers has its own, because each
- * embedded node opens the table of locks when it starts.
+ * embedded node opens the table of locks, and begins to keep the states of the cluster, when it starts.
  */
 final class Coordinators {
 
@@ -48,6 +48,7 @@ final class Coordinators {
     }
 
     private Coordinator open(final NodeId node) {
-        return byNode.computeIfAbsent(node, id -> run.within(id, () -> new NodeCoordinator(run.totemic(id))));
+        return byNode.computeIfAbsent(
+                node, id -> run.within(id, () -> new NodeCoordinator(run.totemic(id), run.systemSettings())));
     }
 }

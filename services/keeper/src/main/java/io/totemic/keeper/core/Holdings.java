@@ -26,6 +26,9 @@ public final class Holdings {
     /** Longer than a replica takes to erase its files, or to close. */
     static final long LEAVING_NS = 60_000_000_000L;
 
+    /** Longer than the other keepers need to give up an orphan too. */
+    static final long QUIET_NS = 1_000_000_000L;
+
     /** A state stays in {@code toOpen} until it is reported as opened. */
     public record Plan(SortedSet<String> toOpen, List<String> toClose) {}
 
@@ -45,6 +48,9 @@ public final class Holdings {
 
     /** Members that are about to leave. Keepers that followed them would bring the state back for each other. */
     private final Map<String, Sighting> leaving = new TreeMap<>();
+
+    /** When each state was last closed as an orphan. */
+    private final Map<String, Long> orphanedAtNs = new TreeMap<>();
 
     /** A client wants this state, or it is on the disk. */
     public void onAsked(final String group) {
@@ -82,10 +88,21 @@ public final class Holdings {
         }
     }
 
-    /** This state was destroyed while it had these members. */
-    public void onDestroyed(final String group, final List<GroupMember> members, final long nowNs) {
-        open.remove(group);
+    /** This state was destroyed, or was never wanted, while it had these members. */
+    public void onGone(final String group, final List<GroupMember> members, final long nowNs) {
+        asked.remove(group);
         leaving.put(group, new Sighting(members, nowNs));
+    }
+
+    /** The keeper holds this state no more. */
+    public void onClosed(final String group) {
+        open.remove(group);
+    }
+
+    /** The same for a state that keepers had opened only for each other. */
+    public void onOrphaned(final String group, final long nowNs) {
+        onClosed(group);
+        orphanedAtNs.put(group, nowNs);
     }
 
     /** The replica of this state has stopped, and is to be opened again. */
@@ -107,10 +124,11 @@ public final class Holdings {
                         .toList(),
                 last.atNs));
         leaving.values().removeIf(last -> last.members.isEmpty() || nowNs - last.atNs >= LEAVING_NS);
+        orphanedAtNs.values().removeIf(atNs -> nowNs - atNs >= QUIET_NS);
         final SortedSet<String> toOpen = new TreeSet<>(asked);
         others.forEach((group, members) -> {
             final List<GroupMember> ignored = leaving.containsKey(group) ? leaving.get(group).members : List.of();
-            if (!open.containsKey(group) && !ignored.containsAll(members)) {
+            if (!open.containsKey(group) && !orphanedAtNs.containsKey(group) && !ignored.containsAll(members)) {
                 toOpen.add(group);
             }
         });

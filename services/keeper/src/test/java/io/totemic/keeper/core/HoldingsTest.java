@@ -38,10 +38,25 @@ final class HoldingsTest {
 
     @Test
     void shouldFollowOnlyThoseWhoJoinAfterADestruction() {
-        holdings.onDestroyed("it", List.of(APPLICATION, KEEPER), 0);
+        holdings.onGone("it", List.of(APPLICATION, KEEPER), 0);
         assertThat(plan(1, APPLICATION, KEEPER).toOpen()).isEmpty();
         assertThat(plan(2, KEEPER).toOpen()).isEmpty();
         assertThat(plan(3, APPLICATION, KEEPER).toOpen()).containsExactly("it");
+    }
+
+    @Test
+    void shouldForgetAFileThatWasDestroyedBeforeItWasOpened() {
+        holdings.onAsked("it");
+        holdings.onGone("it", List.of(), 0);
+        assertThat(plan(1).toOpen()).isEmpty();
+    }
+
+    @Test
+    void shouldNotFollowAnotherKeeperToAnOrphanAtOnce() {
+        holdings.onOpened("it", 0);
+        holdings.onOrphaned("it", 0);
+        assertThat(plan(1, KEEPER).toOpen()).isEmpty();
+        assertThat(plan(Holdings.QUIET_NS, APPLICATION).toOpen()).containsExactly("it");
     }
 
     @Test

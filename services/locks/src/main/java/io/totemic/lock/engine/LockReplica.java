@@ -111,8 +111,9 @@ final class LockReplica<S, C, R> {
         absences = new Absences(() -> toSelf.accept(new StoodAside<>()));
 
         final var props = OwnProps.BESIDE_PARENT;
+        final var kept = NodeServices.of(node).registry().keeping().noteOf(type.group());
         client = new ReplicaClient<>(
-                context, timers, wrap.compose(ForClient::new), node, type, props, absences, this::onObserved);
+                context, timers, wrap.compose(ForClient::new), node, type, props, absences, kept, this::onObserved);
         node.quorum()
                 .subscribe(context.messageAdapter(
                         VoteQuorum.VerdictChanged.class,

@@ -81,7 +81,7 @@ public final class LockType implements StateType, LockEngine {
 
     /** A table that is opened again grants nothing for the takeover delay. */
     @Override
-    public boolean isDefault(final String group) {
-        return group.equals(TABLES.groupOf(ProxyLock.DEFAULT_TABLE));
+    public Optional<String> defaultGroup() {
+        return Optional.of(TABLES.groupOf(ProxyLock.DEFAULT_TABLE));
     }
 }

@@ -16,7 +16,6 @@ import io.totemic.map.EntryCodec;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -111,6 +110,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     }
 
     private Sent<WriteOutcome> send(final EncodedWrites writes) {
+        calls.onWrite(writes.changes());
         return sendWrite(
                 writes.bytes(),
                 (call, interest) -> new CallWrite<>(
@@ -145,7 +145,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     /** The request may outlast this call, if that is interrupted or its time is over. */
     private <T> Sent<T> sendWrite(
-            final long bytes, final BiFunction<PendingCalls.Call<T>, Reply<?>, Command<K, V>> message) {
+            final long bytes, final BiFunction<PendingCalls.Call<T>, Reply<?>, MapSignal<K, V>> message) {
         final Sent<T> sent = send(bytes, Reason.UNKNOWN, message);
         write.map(PendingWrite::request).ifPresent(request -> {
             final var unused = sent.reply.whenComplete((result, failure) -> request.end());
@@ -156,7 +156,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
     private <T> Sent<T> send(
             final long bytes,
             final Reason ifUnanswered,
-            final BiFunction<PendingCalls.Call<T>, Reply<?>, Command<K, V>> message) {
+            final BiFunction<PendingCalls.Call<T>, Reply<?>, MapSignal<K, V>> message) {
         if (deadline.isOver() && hasSent) {
             throw new NotDoneException(Reason.NOT_READY, "the timeout of the map is over");
         }
@@ -165,8 +165,11 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
         try {
             return new Sent<>(
                     calls.pending()
-                            .callBlocking(bytes, deadline, PendingCalls.<T>notDone(ifUnanswered), call -> calls.actor()
-                                    .tell(message.apply(call, interest))),
+                            .callBlocking(
+                                    bytes,
+                                    deadline,
+                                    PendingCalls.<T>notDone(ifUnanswered),
+                                    call -> calls.tell(message.apply(call, interest))),
                     interest,
                     ifUnanswered);
         } catch (final InterruptedException e) {

@@ -16,6 +16,7 @@ import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.Subscribers;
+import io.totemic.calls.WholeSteps;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
@@ -63,12 +64,14 @@ import io.totemic.replicated.engine.Absences;
 import io.totemic.replicated.engine.LimitRequest;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicaClient;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -83,7 +86,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /** The map of one node: a replica of its state, and the clients and watchers on this node. */
 final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final NodeServices services;
-    private final EntryCodec<K, V> codec;
+    private final Runnable unreserve;
     private final Duration timeout;
 
     private final ReplicaClient<MapState, MapCommand, MapResult> replica;
@@ -103,20 +106,41 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
     private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
 
+    /** Operators decode entries with it on their own threads. */
+    private volatile EntryCodec<K, V> codec;
+
     /** The role by which a refusal is explained: a new map has forgotten nothing. */
     private Role role = Role.SUSPENDED;
 
     private Capabilities capabilities = Capabilities.NONE;
     private Optional<ServiceEnd> ended = Optional.empty();
 
-    MapActor(
+    /**
+     * The behaviour of a map.
+     *
+     * @param kept empty unless a keeper opens it
+     * @param reserve runs before the replica starts, and returns what runs when the actor ends
+     */
+    static <K, V> Behavior<Command<K, V>> create(
+            final TotemicNode node,
+            final String name,
+            final MapEngine.Choices<K, V> settings,
+            final Optional<Keeping.Note> kept,
+            final Supplier<Runnable> reserve) {
+        return WholeSteps.only(Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new MapActor<>(context, timers, node, name, settings, kept, reserve))));
+    }
+
+    private MapActor(
             final ActorContext<Command<K, V>> context,
             final TimerScheduler<Command<K, V>> timers,
             final TotemicNode node,
             final String name,
-            final MapEngine.Choices<K, V> settings) {
+            final MapEngine.Choices<K, V> settings,
+            final Optional<Keeping.Note> kept,
+            final Supplier<Runnable> reserve) {
         super(context);
-
+        unreserve = reserve.get();
         codec = settings.codec();
         final UnaryOperator<MapState> indexed = state -> codec.hasSpellings() ? state.indexedBy(codec::respell) : state;
         services = NodeServices.of(node);
@@ -131,13 +155,17 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 new ReplicatedType<>(
                         MapStore.KIND.groupOf(name),
                         new MapMachine(
-                                indexed.apply(MapState.EMPTY), limit::footprintOf, key -> codec.key(key), codec::value),
+                                indexed.apply(MapState.EMPTY),
+                                limit::footprintOf,
+                                key -> codec.key(key),
+                                stored -> codec.value(stored)),
                         settings.replication().with(MapCodecs.COMMANDS, MapCodecs.states(indexed)),
                         Optional.of(MapCodecs.RESULTS),
                         settings.timeout(),
                         settings.usage()),
                 ReplicaDispatcher.PROPS,
                 new Absences(() -> {}),
+                kept,
                 this::onObserved);
         reads = new SharedReads<>(timers, settings.timeout(), replica, context.getSelf());
         receipts = new Receipts(context, Receipt::new);
@@ -171,12 +199,14 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 .onAnyMessage(message -> answers.inStep(() -> onMessage(message)))
                 .onSignal(PostStop.class, signal -> {
                     end(services.users().hasEnded() ? ServiceEnd.NODE_ENDED : MapCalls.STOPPED);
+                    unreserve.run();
                     watchers.flush();
                     handles.forEach(handle -> handle.pending().stop(ended.orElseThrow()));
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
                     end(MapCalls.STOPPED);
+                    unreserve.run();
                     handles.forEach(handle -> getContext().getSelf().tell(new Attach<>(handle)));
                     watchers.actors().forEach(watcher -> getContext().getSelf().tell(new Watch<>(watcher)));
                     return this;
@@ -234,6 +264,13 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             attach.handle().proxy.onAttached(moments);
             attach.handle().show(latest.map());
             attach.handle().showLimit(limit.storedBytes());
+            // A handle that comes after a destruction must not seem open.
+            ended.filter(ServiceEnd::isDestruction).ifPresent(attach.handle()::close);
+        } else if (message instanceof MapSignal.Detach<K, V> detach) {
+            handles.remove(detach.handle());
+            detach.handle().pending().stop(MapCalls.CLOSED);
+        } else if (message instanceof MapSignal.Typed<K, V> typed) {
+            onTyped(typed.codec());
         } else if (message instanceof Watch<K, V> watch) {
             getContext().watchWith(watch.watcher(), new WatcherEnded<>(watch.watcher()));
             watchers.add(watch.watcher());
@@ -259,6 +296,14 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             replica.closing().handOver();
         }
         return replica.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void onTyped(final EntryCodec<K, V> ofApplication) {
+        codec = ofApplication;
+        final Snapshot<K, V> map = latest.map();
+        if (map.codec() != null) {
+            publish(new Snapshot<>(map.state(), map.place(), map.role(), codec));
+        }
     }
 
     private boolean evict(final long session, final Snapshot<K, V> map) {
@@ -372,6 +417,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private void end(final ServiceEnd reason) {
         if (ended.isEmpty()) {
             ended = Optional.of(reason);
+            handles.forEach(MapCalls::onEnded);
             publish(MapCalls.suspended(latest.map()));
         }
         final ServiceEnd first = ended.orElseThrow();

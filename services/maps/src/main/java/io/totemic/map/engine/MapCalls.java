@@ -23,16 +23,16 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
+import io.totemic.map.data.Change;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
-import io.totemic.replicated.engine.ReplicaClient;
-import io.totemic.spi.GuestRequest;
-import io.totemic.spi.OpenState;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -45,18 +45,27 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The calls of one {@link ReplicatedMap} on their way to its actor and back. Safe from any thread. */
-final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
+final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     static final ServiceEnd STOPPED = ServiceEnd.Kind.CLOSED.because("the map has stopped");
     static final ServiceEnd CLOSED = ServiceEnd.Kind.CLOSED.because("the map is closed");
+
+    /** What follows when a handle is closed. */
+    @FunctionalInterface
+    interface Closer {
+        /** {@code isFirst} is false if the handle was closed before, or if its actor has stopped. */
+        void onClosed(MapCalls<?, ?> handle, boolean isFirst);
+    }
 
     private record Leased<K, V>(Snapshot<K, V> map, BooleanSupplier isLatest) {}
 
     private final ActorRef<ReplicatedMap.Command<K, V>> actor;
     private final PendingCalls pending = new PendingCalls();
-    private final Runnable onClose;
+    private final Closer closer;
     private final Listeners<K, V> listeners = new Listeners<>(pending);
     private volatile Duration timeout;
     private volatile long storedLimitBytes;
+    private volatile boolean hasEnded;
+    private volatile boolean isBoundToActor;
 
     /** Empty while only the actor knows the node. */
     private volatile Optional<HeldLocks> locks;
@@ -77,13 +86,61 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
             final Optional<HeldLocks> locks,
             final EntryCodec<K, V> codec,
             final Duration timeout,
-            final Runnable onClose) {
-        this.onClose = onClose;
+            final Closer closer) {
+        this.closer = closer;
         this.actor = actor;
         this.codec = codec;
         this.timeout = timeout;
         this.locks = locks;
-        pending.connect(actor, new MapSignal.Attach<>(this), STOPPED);
+    }
+
+    /** A handle that closes its actor when it is closed itself, and then runs {@code onClose}. */
+    static <K, V> MapCalls<K, V> owning(
+            final ActorRef<ReplicatedMap.Command<K, V>> actor,
+            final Optional<HeldLocks> locks,
+            final EntryCodec<K, V> codec,
+            final Duration timeout,
+            final Runnable onClose) {
+        final MapCalls<K, V> calls = new MapCalls<>(actor, locks, codec, timeout, (handle, isFirst) -> {
+            if (isFirst) {
+                actor.tell(new MapSignal.Close<>());
+            }
+            onClose.run();
+        });
+        calls.pending.connect(actor, new MapSignal.Attach<>(calls), STOPPED);
+        return calls;
+    }
+
+    /** The actor stops this handle, and goes on without it. */
+    void detach() {
+        pending.whenAnswered(() -> actor.tell(new MapSignal.Detach<>(this)));
+    }
+
+    /** Whether this handle may have left something that only the end of the actor removes. */
+    boolean isBoundToActor() {
+        return isBoundToActor;
+    }
+
+    /** An ephemeral entry ends with the replica that has written it. */
+    void onWrite(final List<Change> changes) {
+        for (final Change change : changes) {
+            if (change != null && change.isOwned()) {
+                isBoundToActor = true;
+            }
+        }
+    }
+
+    /** The replica will never serve again. */
+    void onEnded() {
+        hasEnded = true;
+    }
+
+    boolean hasEnded() {
+        return hasEnded || isClosed();
+    }
+
+    void tell(final MapSignal<K, V> signal) {
+        actor.tell(signal);
     }
 
     void onAttached(final EntryCodec<K, V> ofActor, final Duration ofMap, final HeldLocks ofNode) {
@@ -111,8 +168,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         storedLimitBytes = storedBytes;
     }
 
-    @Override
-    public StateLimits limits() {
+    StateLimits limits() {
         return StateLimits.ofBytes(storedLimitBytes);
     }
 
@@ -138,8 +194,10 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
         follower = action;
     }
 
+    /** The application may give the actor watchers and ephemeral entries, and may wait for its end. */
     @Override
     public ActorRef<ReplicatedMap.Command<K, V>> actor() {
+        isBoundToActor = true;
         return actor;
     }
 
@@ -162,16 +220,6 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     }
 
     @Override
-    public boolean hasGuests() {
-        return true;
-    }
-
-    @Override
-    public void host(final GuestRequest request) {
-        actor.tell(new MapSignal.ForClient<>(ReplicaClient.signalOf(request)));
-    }
-
-    @Override
     public boolean isClosed() {
         return pending.isRefusing();
     }
@@ -187,10 +235,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     }
 
     void close(final ServiceEnd reason) {
-        if (pending.refuse(reason)) {
-            actor.tell(new MapSignal.Close<>());
-        }
-        onClose.run();
+        closer.onClosed(this, pending.refuse(reason));
     }
 
     @Override
@@ -261,6 +306,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     @Override
     public <T> Reply<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
         final Optional<EncodedWrites> encoded = codec == null ? Optional.empty() : Optional.of(writes.get());
+        encoded.ifPresent(known -> onWrite(known.changes()));
         final Optional<PendingWrite> write =
                 encoded.flatMap(known -> locks.map(held -> Refusals.beginWrite(held, known)));
         return pending.write(
@@ -277,11 +323,16 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V>, OpenState {
     @Override
     public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
         final Optional<PendingWrite> write = locks.map(held -> Refusals.beginWrite(held, false));
+        final Function<Stored, Decision<T>> watched = current -> {
+            final Decision<T> decision = function.apply(current);
+            onWrite(Collections.singletonList(decision.change()));
+            return decision;
+        };
         return pending.write(
                 write.orElse(PendingWrite.UNGUARDED),
                 0,
                 call -> actor.tell(new MapSignal.CallUpdate<>(
-                        key, write.map(PendingWrite::scope), call.reply(), new Update<>(call, function, null))));
+                        key, write.map(PendingWrite::scope), call.reply(), new Update<>(call, watched, null))));
     }
 
     @Override

@@ -67,7 +67,7 @@ final class MapRequests implements ClientRequests {
 
     private Running make(
             final Call.ToState call, final OpenState state, final Session session, final Optional<GuestCall> guest) {
-        final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
+        final ProxyMap map = ((OpenMap) state).proxy();
         if (wouldMissKeys(call, map)) {
             return Running.of(Refusal.OTHER_SERIALIZER.because(
                     "nodes write the keys of this map with a serializer of Pekko, which a client does not have"));
@@ -85,7 +85,7 @@ final class MapRequests implements ClientRequests {
 
     @Override
     public Optional<Followed> follow(final OpenState state, final Runnable onChanged) {
-        final ProxyMap map = ((MapCalls<?, ?>) state).proxy;
+        final ProxyMap map = ((OpenMap) state).proxy();
         map.follow(onChanged);
         return Optional.of(new Followed(map::isClosed, map::takeChanges, map::takenAt, map::unfollow));
     }

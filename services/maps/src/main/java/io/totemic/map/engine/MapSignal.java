@@ -8,6 +8,7 @@ import io.totemic.async.LockScope;
 import io.totemic.async.Reply;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
+import io.totemic.map.EntryCodec;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ReadReply;
@@ -80,6 +81,12 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Internal<K, V> {
     record TurnOver<K, V>(Claim claim) implements MapSignal<K, V> {}
 
     record Attach<K, V>(MapCalls<K, V> handle) implements MapSignal<K, V> {}
+
+    /** The handle is closed, and all its calls are answered. */
+    record Detach<K, V>(MapCalls<K, V> handle) implements MapSignal<K, V> {}
+
+    /** The application has adopted the map of a keeper, and has these types. */
+    record Typed<K, V>(EntryCodec<K, V> codec) implements MapSignal<K, V> {}
 
     /** Removes ephemeral entries of a session, and tells whether none was left. */
     record Evict<K, V>(long session, Consumer<Boolean> client) implements MapSignal<K, V> {}

@@ -7,9 +7,7 @@ package io.totemic.map.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.async.HeldLocks;
-import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.calls.WholeSteps;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
 import io.totemic.map.MapSettings;
@@ -19,13 +17,13 @@ import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.StateType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Maps, as the rest of a node knows them. */
 public final class MapType implements StateType, MapEngine {
@@ -33,22 +31,24 @@ public final class MapType implements StateType, MapEngine {
     @Override
     public <K, V> MapCalls<K, V> open(final TotemicNode node, final String name, final Choices<K, V> choices) {
         final String group = MapStore.KIND.checkedGroupOf(name);
-        final NodeServices services = NodeServices.of(node);
-        return services.openStates().open(group, choices.replication().isDurable(), () -> {
-            final Runnable unexpect = services.registry().expect(group);
-            final var actor = services.spawn(create(node, name, choices), "totemic-map", ReplicaDispatcher.PROPS);
-            return new MapCalls<>(actor, locksOf(node), choices.codec(), choices.timeout(), () -> {
-                services.registry().onClosing(actor.path());
-                unexpect.run();
-            });
-        });
+        final OpenStates.Use<OpenMap> use = NodeServices.of(node)
+                .openStates()
+                .use(new OpenStates.Wish<>(
+                        group,
+                        choices.replication().isDurable(),
+                        false,
+                        OpenMap.class,
+                        open -> open.fits(choices),
+                        () -> new OpenMap(node, name, choices)));
+        return use.state().handleFor(use, choices.codec());
     }
 
     @Override
     public <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final Choices<K, V> choices) {
-        return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new MapActor<>(context, timers, node, name, choices))));
+        return MapActor.create(node, name, choices, Optional.empty(), () -> NodeServices.of(node)
+                .openStates()
+                .reserve(MapStore.KIND.groupOf(name), choices.replication().isDurable()));
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class MapType implements StateType, MapEngine {
             final TotemicNode node,
             final EntryCodec<K, V> codec,
             final Duration timeout) {
-        return new MapCalls<>(actor, node == null ? Optional.empty() : locksOf(node), codec, timeout, () -> {});
+        return MapCalls.owning(actor, node == null ? Optional.empty() : locksOf(node), codec, timeout, () -> {});
     }
 
     private static Optional<HeldLocks> locksOf(final TotemicNode node) {
@@ -73,7 +73,8 @@ public final class MapType implements StateType, MapEngine {
     @Override
     public OpenState keep(final TotemicNode node, final String name) {
         final var any = MapSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES).durable();
-        return open(node, name, any.on(node));
+        final String group = MapStore.KIND.checkedGroupOf(name);
+        return NodeServices.of(node).openStates().open(group, true, () -> new OpenMap(node, name, any.on(node)));
     }
 
     @Override

@@ -65,8 +65,11 @@ final class ProxyMap {
 
     /** A read that follows all earlier writes of this node. */
     CompletionStage<Snapshot<?, ?>> read(final Reply<?> interest) {
-        return calls.pending().callBlockingWithoutLimit(PendingCalls.notDone(Reason.NOT_READY), call -> calls.actor()
-                .tell(new MapSignal.CallRead<>(true, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
+        return calls.pending()
+                .callBlockingWithoutLimit(
+                        PendingCalls.notDone(Reason.NOT_READY),
+                        call -> calls.tell(new MapSignal.CallRead<>(
+                                true, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
     CompletionStage<MapResult> write(
@@ -75,8 +78,9 @@ final class ProxyMap {
         final Optional<PendingWrite> write =
                 calls.heldLocks().filter(locks -> guest.isEmpty()).map(HeldLocks::beginWrite);
         final Reply<MapResult> reply = calls.pending()
-                .callBlockingWithoutLimit(PendingCalls.notDone(Reason.UNKNOWN), call -> calls.actor()
-                        .tell(new MapSignal.CallWrite<>(
+                .callBlockingWithoutLimit(
+                        PendingCalls.notDone(Reason.UNKNOWN),
+                        call -> calls.tell(new MapSignal.CallWrite<>(
                                 () -> writes,
                                 MapSignal.Writer.UNCOUNTED,
                                 guest.map(GuestCall::scope).or(() -> write.map(PendingWrite::scope)),
@@ -93,8 +97,10 @@ final class ProxyMap {
 
     /** Removes ephemeral entries of a session that has ended. Repeat this until it completes with true. */
     CompletionStage<Boolean> evict(final long session) {
-        return calls.pending().callBlockingWithoutLimit((cause, explanation) -> true, call -> calls.actor()
-                .tell(new MapSignal.Evict<>(session, isDone -> call.answer(() -> isDone))));
+        return calls.pending()
+                .callBlockingWithoutLimit(
+                        (cause, explanation) -> true,
+                        call -> calls.tell(new MapSignal.Evict<>(session, isDone -> call.answer(() -> isDone))));
     }
 
     /** Runs {@code onChanged} after the next change, and again after each change that follows {@link #takeChanges}. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.engine;
 
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.client.wire.Call;
@@ -11,10 +12,12 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
 import io.totemic.memory.StateLimit;
+import io.totemic.messaging.ShownValues;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueEngine;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
+import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
@@ -60,9 +63,13 @@ public final class ProxyQueue implements QueueStore, OpenState {
         void resize(int slots);
     }
 
+    /** The result of {@link #purge}. */
+    public record Purged(long removed, long left) {}
+
     private record GuestConsumer(Visit visit, long number) {}
 
     private final Set<GuestConsumer> ofGuests = ConcurrentHashMap.newKeySet();
+    private final QueueEngine.Choices<?> settings;
     private final QueueMachine machine;
     private final InstantSource clock;
     private final Duration timeout;
@@ -81,6 +88,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
     ProxyQueue(final TotemicNode node, final String group, final QueueEngine.Choices<?> settings) {
         final NodeServices services = NodeServices.of(node);
         clock = settings.clock().orElseGet(() -> services.resources().wallClock());
+        this.settings = settings;
         timeout = settings.timeout();
         machine = new QueueMachine(
                 new StateLimit(
@@ -89,7 +97,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
                         settings.limitBytes(),
                         "queue",
                         "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND),
-                settings.codec(),
+                new ShownValues(),
                 clock);
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
                 .durable();
@@ -106,6 +114,17 @@ public final class ProxyQueue implements QueueStore, OpenState {
         if (settings.limitBytes() != QueueSettings.LIMIT_BYTES) {
             node.quorum().lease().thenRun(() -> services.budget().checkLimit(group, settings.limitBytes()));
         }
+    }
+
+    /** Whether this queue can serve a handle with these settings. */
+    boolean fits(final QueueEngine.Choices<?> wanted) {
+        return wanted.equals(
+                new QueueEngine.Choices<>(wanted.codec(), settings.limitBytes(), settings.timeout(), settings.clock()));
+    }
+
+    /** Operators see the jobs as this codec decodes them. */
+    void showWith(final PayloadCodec<?> codec) {
+        machine.values().decodeWith(codec);
     }
 
     private void onChange() {
@@ -241,6 +260,31 @@ public final class ProxyQueue implements QueueStore, OpenState {
         return new Draft<>(id.length(), false, (state, spareTicks) -> command, guest);
     }
 
+    /**
+     * Cancels up to so many jobs that are neither running nor repeated, for an operator.
+     *
+     * @return how many it has removed, and how many such jobs it has left
+     */
+    public CompletionStage<Purged> purge(final int most) {
+        return replica.inquire(new QueueCommand.Settle(List.of())).thenCompose(applied -> {
+            final List<String> ids = replica.latest().orElseThrow().view().state().jobs().byId().values().stream()
+                    .filter(job -> job.phase() != Phase.CLAIMED && job.repetition() == null)
+                    .map(StoredJob::id)
+                    .toList();
+            // A lock that the application loses meanwhile has no bearing on the work of an operator.
+            final List<CompletableFuture<QueueResult>> results = ids.stream()
+                    .limit(most)
+                    .map(id -> replica.inquire(new QueueCommand.Cancel(id)).toCompletableFuture())
+                    .toList();
+            return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                    .thenApply(all -> new Purged(
+                            results.stream()
+                                    .filter(each -> each.join().isAccepted())
+                                    .count(),
+                            ids.size() - results.size()));
+        });
+    }
+
     /** Reads after an empty command, which unlike a read is repeated through a change of the ring. */
     @Override
     public CompletionStage<Survey> survey(final String deadAfter, final String repeatedAfter) {
@@ -323,7 +367,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
     }
 
     @Override
-    public CompletionStage<?> destroy() {
+    public CompletionStage<Void> destroy() {
         return replica.destroy();
     }
 
@@ -334,6 +378,11 @@ public final class ProxyQueue implements QueueStore, OpenState {
     @Override
     public boolean isClosed() {
         return replica.isClosed();
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return replica.hasEnded();
     }
 
     @Override

@@ -4,7 +4,7 @@
  */
 package io.totemic.queue.engine;
 
-import io.totemic.PayloadCodec;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.JobCounts;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /** A queue as the lists, the page and the metrics show it. {@code values} decodes its jobs. */
 record QueueContent(
-        QueueState state, PayloadCodec<?> values, Function<GroupMember, Optional<GuestView>> guests, long nowMs) {
+        QueueState state, ShownValues values, Function<GroupMember, Optional<GuestView>> guests, long nowMs) {
 
     record JobView(
             String id,

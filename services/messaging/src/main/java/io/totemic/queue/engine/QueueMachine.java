@@ -4,9 +4,9 @@
  */
 package io.totemic.queue.engine;
 
-import io.totemic.PayloadCodec;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateLimit;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.JobTable;
 import io.totemic.queue.core.NewNumbers;
@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** {@link QueueState} as a replicated state machine. {@code values} and {@code clock} serve only operators. */
-record QueueMachine(StateLimit limit, PayloadCodec<?> values, InstantSource clock)
+record QueueMachine(StateLimit limit, ShownValues values, InstantSource clock)
         implements GrantingMachine,
                 HostingMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {

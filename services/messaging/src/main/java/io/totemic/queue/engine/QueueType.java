@@ -15,6 +15,7 @@ import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.OpenStates;
 import io.totemic.spi.StateType;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +29,20 @@ public final class QueueType implements StateType, QueueEngine {
     static final String DEAD_JOBS = "dead-jobs";
 
     @Override
-    public ProxyQueue open(final TotemicNode node, final String name, final Choices<?> choices) {
+    public QueueStore open(
+            final TotemicNode node, final String name, final Choices<?> choices, final boolean isShared) {
         final String group = QueueStore.KIND.checkedGroupOf(name);
-        return NodeServices.of(node).openStates().open(group, true, () -> new ProxyQueue(node, group, choices));
+        final OpenStates.Use<ProxyQueue> use = NodeServices.of(node)
+                .openStates()
+                .use(new OpenStates.Wish<>(
+                        group,
+                        true,
+                        isShared,
+                        ProxyQueue.class,
+                        open -> open.fits(choices),
+                        () -> new ProxyQueue(node, group, choices)));
+        use.state().showWith(choices.codec());
+        return new QueueHandle(use);
     }
 
     @Override
@@ -40,7 +52,9 @@ public final class QueueType implements StateType, QueueEngine {
 
     @Override
     public OpenState keep(final TotemicNode node, final String name) {
-        return open(node, name, QueueSettings.of(PayloadCodec.BYTES).on(node));
+        final String group = QueueStore.KIND.checkedGroupOf(name);
+        final Choices<?> any = QueueSettings.of(PayloadCodec.BYTES).on(node);
+        return NodeServices.of(node).openStates().open(group, true, () -> new ProxyQueue(node, group, any));
     }
 
     @Override

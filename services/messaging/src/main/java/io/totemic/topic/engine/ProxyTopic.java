@@ -4,6 +4,7 @@
  */
 package io.totemic.topic.engine;
 
+import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.log.NodeLoggers;
@@ -12,6 +13,7 @@ import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.memory.StateLimit;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -52,6 +54,8 @@ public final class ProxyTopic implements TopicStore, OpenState {
 
     private final String group;
     private final NodeServices services;
+    private final TopicEngine.Choices<?> settings;
+    private final ShownValues values = new ShownValues();
     private final Optional<Retention> wanted;
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
@@ -69,10 +73,11 @@ public final class ProxyTopic implements TopicStore, OpenState {
     ProxyTopic(final TotemicNode node, final String group, final TopicEngine.Choices<?> settings) {
         this.group = group;
         services = NodeServices.of(node);
+        this.settings = settings;
         wanted = settings.retention();
         final var type = new ReplicatedType<>(
                 group,
-                new TopicMachine(services.budget(), settings.codec()),
+                new TopicMachine(services.budget(), values),
                 settings.replication().with(TopicCodecs.COMMANDS, TopicCodecs.STATES),
                 Optional.of(TopicCodecs.RESULTS),
                 settings.timeout(),
@@ -84,6 +89,17 @@ public final class ProxyTopic implements TopicStore, OpenState {
             wanted.ifPresent(this::configure);
         }
         whenStopped().thenRun(this::tellFollowers);
+    }
+
+    /** Whether this topic can serve a handle with these settings. */
+    boolean fits(final TopicEngine.Choices<?> other) {
+        return other.equals(
+                new TopicEngine.Choices<>(other.codec(), wanted, settings.timeout(), settings.replication()));
+    }
+
+    /** Operators see the events as this codec decodes them. */
+    void showWith(final PayloadCodec<?> codec) {
+        values.decodeWith(codec);
     }
 
     private void onObserved() {
@@ -311,6 +327,11 @@ public final class ProxyTopic implements TopicStore, OpenState {
     @Override
     public boolean isClosed() {
         return replica.isClosed();
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return replica.hasEnded();
     }
 
     @Override

@@ -4,9 +4,9 @@
  */
 package io.totemic.topic.engine;
 
-import io.totemic.PayloadCodec;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateBudget;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.HostingMachine;
@@ -34,10 +34,10 @@ final class TopicMachine
     private static final Footprint.WhenFull GIVING_WAY = new Footprint.WhenFull(true, false, WHEN_FULL.advice(), true);
 
     private final StateBudget budget;
-    private final PayloadCodec<?> values;
+    private final ShownValues values;
 
     /** {@code values} decodes events for operators. */
-    TopicMachine(final StateBudget budget, final PayloadCodec<?> values) {
+    TopicMachine(final StateBudget budget, final ShownValues values) {
         this.budget = budget;
         this.values = values;
     }

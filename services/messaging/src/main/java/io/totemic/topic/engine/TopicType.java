@@ -26,20 +26,22 @@ public final class TopicType implements StateType, TopicEngine {
     static final String EVENTS = "topic-events";
 
     @Override
-    public <T> ReplicatedTopic<T> open(final TotemicNode node, final String name, final Choices<T> choices) {
-        final ProxyTopic replica = replicaOf(node, name, choices);
-        return new ReplicatedTopic<>(
-                name,
-                replica,
-                choices.codec(),
-                replica.whenStopped(),
-                node.services().activities());
-    }
-
-    private static ProxyTopic replicaOf(final TotemicNode node, final String name, final Choices<?> choices) {
+    public <T> ReplicatedTopic<T> open(
+            final TotemicNode node, final String name, final Choices<T> choices, final boolean isShared) {
         final String group = TopicStore.KIND.checkedGroupOf(name);
-        final OpenStates states = NodeServices.of(node).openStates();
-        return states.open(group, choices.replication().isDurable(), () -> new ProxyTopic(node, group, choices));
+        final OpenStates.Use<ProxyTopic> use = NodeServices.of(node)
+                .openStates()
+                .use(new OpenStates.Wish<>(
+                        group,
+                        choices.replication().isDurable(),
+                        isShared,
+                        ProxyTopic.class,
+                        open -> open.fits(choices),
+                        () -> new ProxyTopic(node, group, choices)));
+        use.state().showWith(choices.codec());
+        final TopicHandle handle = new TopicHandle(use);
+        return new ReplicatedTopic<>(
+                name, handle, choices.codec(), handle::whenOver, node.services().activities());
     }
 
     @Override
@@ -50,8 +52,9 @@ public final class TopicType implements StateType, TopicEngine {
     /** Settings without a bound leave the retention to the applications. */
     @Override
     public OpenState keep(final TotemicNode node, final String name) {
-        return replicaOf(
-                node, name, TopicSettings.of(PayloadCodec.BYTES).durable().on(node));
+        final String group = TopicStore.KIND.checkedGroupOf(name);
+        final Choices<?> any = TopicSettings.of(PayloadCodec.BYTES).durable().on(node);
+        return NodeServices.of(node).openStates().open(group, true, () -> new ProxyTopic(node, group, any));
     }
 
     @Override

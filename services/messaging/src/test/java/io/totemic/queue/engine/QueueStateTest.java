@@ -6,8 +6,8 @@ package io.totemic.queue.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.PayloadCodec;
 import io.totemic.map.data.Bytes;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.JobTable;
@@ -41,7 +41,7 @@ final class QueueStateTest {
     private static final long LIMIT_BYTES = 4_000;
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final QueueMachine MACHINE =
-            new QueueMachine(null, PayloadCodec.BYTES, InstantSource.fixed(Instant.EPOCH));
+            new QueueMachine(null, new ShownValues(), InstantSource.fixed(Instant.EPOCH));
 
     /** Logs are replayed by later builds, so the checksum pins the rules together with the bytes. */
     @Test

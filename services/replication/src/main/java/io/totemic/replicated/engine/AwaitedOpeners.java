@@ -14,13 +14,17 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Finds out whether a new state waits for a daemon. An application opens it with its next release, so a replica that
- * waits for one counts as ready. A daemon needs an operator. Part of the actor of the replica.
+ * Watches the nodes that run without a replica of a state which needs them. An application opens the state with its
+ * next release, so a replica that waits for one counts as ready. A daemon needs an operator. Part of the actor of the
+ * replica.
  */
-final class AwaitedDaemons<S, C, R> {
+final class AwaitedOpeners<S, C, R> {
 
     /** Longer than a keeper needs to follow. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    /** A node that has just started has most often opened its states after this time. */
+    private static final Duration OPENED_WITHIN = Duration.ofSeconds(5);
 
     private final ActorRef<Command<S, C, R>> self;
     private final TimerScheduler<Command<S, C, R>> timers;
@@ -30,8 +34,10 @@ final class AwaitedDaemons<S, C, R> {
     private NodeSet keepers = NodeSet.EMPTY;
     private NodeSet voters = NodeSet.EMPTY;
     private boolean isLooking;
+    private boolean isTiming;
+    private boolean isOverdue;
 
-    AwaitedDaemons(
+    AwaitedOpeners(
             final ActorRef<Command<S, C, R>> self,
             final TimerScheduler<Command<S, C, R>> timers,
             final TotemicNode node,
@@ -52,6 +58,22 @@ final class AwaitedDaemons<S, C, R> {
             timers.cancel(new ReplicaSignal.DaemonsDue<>());
         }
         isLooking = !awaited.isEmpty();
+    }
+
+    /** Whether a state that has begun has been waiting for so long that the other nodes are not about to open it. */
+    boolean areOverdue(final boolean isWaiting) {
+        if (isWaiting && !isTiming) {
+            timers.startSingleTimer(new ReplicaSignal.OpenersOverdue<>(), OPENED_WITHIN);
+        } else if (!isWaiting && isTiming) {
+            timers.cancel(new ReplicaSignal.OpenersOverdue<>());
+        }
+        isTiming = isWaiting;
+        isOverdue &= isWaiting;
+        return isOverdue;
+    }
+
+    void onOverdue() {
+        isOverdue = true;
     }
 
     /** A daemon that has left may return with another setting. */

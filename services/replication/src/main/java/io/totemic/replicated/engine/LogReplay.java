@@ -105,8 +105,13 @@ final class LogReplay<S, C> {
                 REPLICA.info(
                         "{}: the last write to {} was interrupted, and is cut off: {}", group, file, found.detail());
             }
-            REPLICA.info(
-                    "{}: read {}: a snapshot of {} bytes, and {} later steps", group, file, snapshotBytes, entries);
+            REPLICA.atLevel(NodeLoggers.routine())
+                    .log(
+                            "{}: read {}: a snapshot of {} bytes, and {} later steps",
+                            group,
+                            file,
+                            snapshotBytes,
+                            entries);
             origin = isFirst ? Provenance.Origin.INTACT : Provenance.Origin.REOPENED;
         }
         if (origin == Provenance.Origin.DAMAGED) {

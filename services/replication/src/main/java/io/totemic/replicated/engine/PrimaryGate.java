@@ -47,6 +47,13 @@ final class PrimaryGate {
                         changed.left());
     }
 
+    /** The replica needs no primary ring any more. Returns the change to pass again, if its quorum was hidden. */
+    Optional<MemberEvent.ConfigurationChanged> open() {
+        final Optional<MemberEvent.ConfigurationChanged> last = Optional.ofNullable(hidden);
+        hidden = null;
+        return last;
+    }
+
     /** The change to pass again, if another roster has made this ring primary with the same verdict. */
     Optional<MemberEvent.ConfigurationChanged> onRoster(final RingId ring) {
         return Optional.ofNullable(hidden)

@@ -29,6 +29,7 @@ import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.replicated.engine.ReplicaSignal.Close;
 import io.totemic.replicated.engine.ReplicaSignal.ForClient;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,25 +61,26 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private View<S> view;
     private Optional<Observation<S>> observed = Optional.empty();
 
-    static <S, C, R> Behavior<Command<S, C, R>> create(final TotemicNode node, final ReplicatedType<S, C, R> type) {
+    static <S, C, R> Behavior<Command<S, C, R>> create(
+            final TotemicNode node, final ReplicatedType<S, C, R> type, final Optional<Keeping.Note> kept) {
         return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, node, type))));
+                context -> Behaviors.withTimers(timers -> new RepeatingActor<>(context, timers, node, type, kept))));
     }
 
     private RepeatingActor(
             final ActorContext<Command<S, C, R>> context,
             final TimerScheduler<Command<S, C, R>> timers,
             final TotemicNode node,
-            final ReplicatedType<S, C, R> type) {
+            final ReplicatedType<S, C, R> type,
+            final Optional<Keeping.Note> kept) {
         super(context);
-
         locks = NodeServices.of(node).resources().heldLocks();
         audience = new Audience<>(context);
         answers = CallbackBatches.of(context.getSystem());
         view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);
         final Props props = OwnProps.BESIDE_PARENT;
         client = new ReplicaClient<>(
-                context, timers, ForClient::new, node, type, props, new Absences(() -> {}), this::onObserved);
+                context, timers, ForClient::new, node, type, props, new Absences(() -> {}), kept, this::onObserved);
     }
 
     private void onObserved(final Observation<S> observation) {

@@ -86,9 +86,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final ReplicationSettings<S, C> settings;
     private final HandOver<S, C, R> handOver;
     private final Replica core;
+    private final KeeperLine keeper;
     private final ForcedRecovery recovery;
     private final ReplicaReport report;
-    private final AwaitedDaemons<S, C, R> daemons;
+    private final AwaitedOpeners<S, C, R> openers;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final Clients<S, R> clients;
     private final Audience<S, C, R> audience;
@@ -155,6 +156,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         final LifeStore.Life stored = services.resources().lives().load(group.name());
         final LogTail tail = loaded == null ? new LogTail(settings.chunkBytes()) : loaded.tail();
         share = new BudgetShare<>(resources.account(), machine, tail);
+        final boolean isKept = resources.isKept();
         core = new Replica(
                 group.self(),
                 new ReplicaSettings(
@@ -166,7 +168,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         settings.isDurable() && newLife == NewLife.WHEN_QUORATE ? NewLife.WHEN_COMPLETE : newLife,
                         services.resources().configured().size() == 1,
                         usage == Usage.LEASED_READS,
-                        resources.kept().isPresent(),
+                        isKept,
                         machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasGuests(),
                         machine instanceof InspectableMachine<S, C, R> inspectable && inspectable.hasEditions()),
                 new Replica.Past(
@@ -183,9 +185,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 .filter(census -> census.isOf(roster) && census.lacks(group.name()))
                 .map(census -> ifLacking)
                 .orElse(Novelty.UNKNOWN));
+        keeper = new KeeperLine(context.getSelf(), group.name(), core, resources, isKept);
         recovery = new ForcedRecovery(services, core);
-        daemons = new AwaitedDaemons<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
-        report = new ReplicaReport(group.name(), core, reasons, resources, daemons);
+        openers = new AwaitedOpeners<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
+        report = new ReplicaReport(group.name(), core, reasons, resources, openers);
         log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
         clients = new Clients<>(loaded == null ? machine.initialState() : loaded.state(), core.version(), client);
         final ActorRef<Command<S, C, R>> self = context.getSelf();
@@ -302,7 +305,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         resources.registration().sickNodes(List.of());
         recovery.end(false);
         admission.end(reason);
-        resources.registration().status(false, reason.explanation());
+        resources.registration().stuck(reason.explanation());
         // Results go first: who observes the end gives up all commands that are open.
         clients.end(reason.explanation());
         clients.sendReplies();
@@ -349,10 +352,15 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onSnapshotStep(step.outcome());
         } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
             updateShare();
+        } else if (message instanceof ReplicaSignal.Adopted<S, C, R>) {
+            onAdopted();
+        } else if (message instanceof ReplicaSignal.OpenersOverdue<S, C, R>) {
+            openers.onOverdue();
+            report.updateReadiness();
         } else if (message instanceof ReplicaSignal.DaemonsDue<S, C, R>) {
-            daemons.look();
+            openers.look();
         } else if (message instanceof ReplicaSignal.DaemonsFound<S, C, R> found) {
-            daemons.onFound(found);
+            openers.onFound(found);
             report.updateReadiness();
         } else if (message instanceof WriteAgain<S, C, R>) {
             log.resume();
@@ -367,6 +375,15 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (admission.forbidsWaiting()) {
             core.withdrawWaiting(effects);
         }
+    }
+
+    private void onAdopted() {
+        core.onAdopted(effects);
+        if (!needsPrimary && !core.followsLeasedReads()) {
+            gate.open().ifPresent(hidden -> core.onConfigurationAgain(hidden, effects));
+        }
+        hasChanged = true;
+        reportRing();
     }
 
     private void onSnapshotStep(final Snapshots.Outcome<S> outcome) {
@@ -456,7 +473,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void publish() {
         final S shown = clients.state();
-        final boolean isDurable = resources.kept().isPresent() ? core.rounds().isDurable() : settings.isDurable();
+        final boolean isDurable = resources.isKept() ? core.rounds().isDurable() : settings.isDurable();
         resources
                 .registration()
                 .show(isDurable || clients.isDurable(), () -> InspectableMachine.contentOf(machine, shown));
@@ -508,11 +525,10 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void updateShare() {
         final boolean isServing = core.standing() == Standing.SERVING && !local.isDecoding();
-        final Footprint size = share.update(
-                local.state(), isServing, resources.kept().isEmpty() || (isServing && core.hasOnlyKeepers()));
-        if (resources.kept().isPresent()) {
-            final boolean hasNoLocks = isServing && size.whenFull().hasReserve() && size.entries() == 0;
-            resources.kept().get().onContent(core.isNew(), hasNoLocks);
+        final boolean knowsLimit = !resources.isKept() || (isServing && core.hasOnlyKeepers());
+        final Footprint size = share.update(local.state(), isServing, knowsLimit);
+        if (ended.isEmpty()) {
+            keeper.onStep(size, isServing);
         }
     }
 
@@ -563,7 +579,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         ended = Optional.of(ServiceEnd.DESTROYED);
         admission.end(ServiceEnd.DESTROYED);
         report.onDestroyed();
-        resources.kept().ifPresent(note -> note.onDestroyed(effect.erasure().members()));
+        keeper.onDestroyed(effect.erasure().members());
         resources.account().erase();
         lives.close();
         local.discard();

@@ -14,6 +14,8 @@ import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.Usage;
+import io.totemic.spi.Keeping;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -29,12 +31,13 @@ public final class ReplicaActors implements ReplicaEngine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return create(node, group, machine, settings, Usage.GENERAL, new Absences(() -> {}), news -> {});
+        return create(
+                node, group, machine, settings, Usage.GENERAL, new Absences(() -> {}), news -> {}, Optional.empty());
     }
 
     @Override
     public <S, C, R> Behavior<Command<S, C, R>> repeating(final TotemicNode node, final ReplicatedType<S, C, R> type) {
-        return RepeatingActor.create(node, type);
+        return RepeatingActor.create(node, type, Optional.empty());
     }
 
     /** {@code Execute} with a function for the answer, which runs on the replica and must only pass it on. */
@@ -49,7 +52,8 @@ public final class ReplicaActors implements ReplicaEngine {
             final ReplicationSettings<S, C> settings,
             final Usage usage,
             final Absences absences,
-            final Consumer<ClientLine.News<S, R>> client) {
+            final Consumer<ClientLine.News<S, R>> client,
+            final Optional<Keeping.Note> kept) {
         return WholeSteps.only(Behaviors.setup(
                 context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
                                 context,
@@ -60,7 +64,8 @@ public final class ReplicaActors implements ReplicaEngine {
                                 settings.with(settings.commands(), SerializedPayloads.tolerant(settings.states())),
                                 usage,
                                 absences,
-                                new ClientLine<>(client))
+                                new ClientLine<>(client),
+                                kept)
                         .start())));
     }
 }

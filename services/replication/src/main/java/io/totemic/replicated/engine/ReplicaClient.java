@@ -34,6 +34,7 @@ import io.totemic.replicated.engine.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestRequest;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -137,7 +138,11 @@ public final class ReplicaClient<S, C, R> {
     private boolean isSeriesOver;
     private boolean hasProgressed;
 
-    /** Spawns the replica, and tells {@code observer} of its changes. */
+    /**
+     * Spawns the replica, and tells {@code observer} of its changes.
+     *
+     * @param kept empty unless a keeper has opened the service
+     */
     public <M> ReplicaClient(
             final ActorContext<M> context,
             final TimerScheduler<M> timers,
@@ -146,6 +151,7 @@ public final class ReplicaClient<S, C, R> {
             final ReplicatedType<S, C, R> type,
             final Props props,
             final Absences absences,
+            final Optional<Keeping.Note> kept,
             final Consumer<Observation<S>> observer) {
         this.type = type;
         this.observer = observer;
@@ -162,7 +168,8 @@ public final class ReplicaClient<S, C, R> {
                 onTheWire(type),
                 type.usage(),
                 absences,
-                news -> toSelf.accept(new Told<>(this, news)));
+                news -> toSelf.accept(new Told<>(this, news)),
+                kept);
         // After a restart that does not wait for children, the last replica may still have the name.
         replica = context.getChild(CHILD).isEmpty()
                 ? context.spawn(behavior, CHILD, props)

@@ -39,7 +39,7 @@ final class ReplicaReport {
     private final Replica core;
     private final Reasons reasons;
     private final StartingReplica.Resources resources;
-    private final AwaitedDaemons<?, ?, ?> daemons;
+    private final AwaitedOpeners<?, ?, ?> openers;
     private Optional<String> obstacle = Optional.empty();
     private String diskTrouble = "";
     private boolean isSecondary;
@@ -51,8 +51,8 @@ final class ReplicaReport {
             final Replica core,
             final Reasons reasons,
             final StartingReplica.Resources resources,
-            final AwaitedDaemons<?, ?, ?> daemons) {
-        this.daemons = daemons;
+            final AwaitedOpeners<?, ?, ?> openers) {
+        this.openers = openers;
         this.group = group;
         this.core = core;
         this.reasons = reasons;
@@ -99,11 +99,11 @@ final class ReplicaReport {
 
     void updateReadiness() {
         final NodeSet awaited = core.awaitedOpeners();
-        daemons.onAwaited(awaited);
+        openers.onAwaited(awaited);
         if (core.isNew()) {
-            daemons.retain(awaited);
+            openers.retain(awaited);
         }
-        final Optional<String> found = daemons.obstacleAmong(awaited);
+        final Optional<String> found = openers.obstacleAmong(awaited);
         if (found.isPresent() && !found.equals(obstacle)) {
             REPLICA.warn("{}: refusing commands, {}", group, found.get());
         }
@@ -112,24 +112,33 @@ final class ReplicaReport {
         final String reason = diskTrouble.isEmpty() ? reason() : diskTrouble;
         // Otherwise one client could make all keepers unready, by asking for a new map while a node is down.
         final boolean isExcused =
-                resources.kept().isPresent() ? isFirstStart() || isDormant() : !awaited.isEmpty() && obstacle.isEmpty();
-        resources.registration().status(reason.isEmpty() || isExcused, reason);
+                resources.isKept() ? isFirstStart() || isDormant() : !awaited.isEmpty() && obstacle.isEmpty();
+        // Only a deploy can help then, and it waits for this node to be ready.
+        final boolean needsDeploy = openers.areOverdue(!core.isNew() && core.lacksOnlyOpeners());
+        if (reason.isEmpty() || isExcused || (needsDeploy && diskTrouble.isEmpty())) {
+            resources.registration().status(true, reason);
+        } else if (core.standing() == Standing.FORGOTTEN && !core.rounds().lacksOnlyARing()) {
+            resources.registration().stuck(reason);
+        } else {
+            resources.registration().status(false, reason);
+        }
     }
 
     void onStanding(final Standing standing) {
         updateReadiness();
         final String reason = reason();
         switch (standing) {
-            case SERVING -> REPLICA.info("{}: serving on ring {}", group, core.ring());
+            case SERVING -> REPLICA.atLevel(NodeLoggers.routine()).log("{}: serving on ring {}", group, core.ring());
             case CATCHING_UP ->
                 REPLICA.atLevel(core.rounds().isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
                         .log("{}: catching up, {}", group, reason);
             case FORGOTTEN -> {
-                REPLICA.atLevel(isFirstStart() || isDormant() ? Level.INFO : Level.WARN)
+                REPLICA.atLevel(isFirstStart() || isDormant() ? NodeLoggers.routine() : Level.WARN)
                         .log("{}: refusing commands, {}", group, reason);
                 resources.services().readmit();
             }
-            case BETWEEN_RINGS, SUSPENDED -> REPLICA.info("{}: suspended, {}", group, reason);
+            case BETWEEN_RINGS, SUSPENDED ->
+                REPLICA.atLevel(NodeLoggers.routine()).log("{}: suspended, {}", group, reason);
         }
     }
 
@@ -182,7 +191,7 @@ final class ReplicaReport {
                     group,
                     had.knowing().isEmpty() ? "from nothing" : "from an older state of node " + had.knowing());
         } else if (had.knowing().isEmpty()) {
-            REPLICA.info("{}: a life begins from nothing", group);
+            REPLICA.atLevel(NodeLoggers.routine()).log("{}: a life begins from nothing", group);
         } else {
             REPLICA.warn(
                     "{}: a new life begins from the state of node {}; if another replica had a more recent one, "
@@ -194,7 +203,7 @@ final class ReplicaReport {
 
     /** The state is durable although this replica is not set so, or the other way round. */
     void onOtherDurability(final boolean isSetDurable) {
-        if (resources.kept().isEmpty()) {
+        if (!resources.isKept()) {
             REPLICA.warn("{}: {}", group, isSetDurable ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
         }
     }
@@ -249,13 +258,14 @@ final class ReplicaReport {
 
     void onSnapshot(final int bytes) {
         resources.registration().onCaughtUp(new ReplicaRegistry.CaughtUp(true, bytes));
-        REPLICA.info("{}: received a snapshot of {} bytes", group, bytes);
+        REPLICA.atLevel(NodeLoggers.routine()).log("{}: received a snapshot of {} bytes", group, bytes);
     }
 
     void onReplayed(final List<LogEntry> entries) {
         final long bytes = entries.stream().mapToLong(LogEntry::sizeBytes).sum();
         resources.registration().onCaughtUp(new ReplicaRegistry.CaughtUp(false, bytes));
-        REPLICA.info("{}: received the {} steps that it had missed, {} bytes", group, entries.size(), bytes);
+        REPLICA.atLevel(NodeLoggers.routine())
+                .log("{}: received the {} steps that it had missed, {} bytes", group, entries.size(), bytes);
     }
 
     void onReplaySlow() {

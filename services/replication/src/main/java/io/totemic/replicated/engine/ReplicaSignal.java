@@ -104,6 +104,11 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
 
     record ErasureOverdue<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
+    /** The application goes on with this replica of its keeper. */
+    record Adopted<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    record OpenersOverdue<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
     record NodeEnded<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record Receipt<S, C, R>(ActorIdentity receipt) implements ReplicaSignal<S, C, R> {}

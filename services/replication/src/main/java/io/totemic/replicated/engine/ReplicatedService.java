@@ -22,6 +22,7 @@ import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
 import io.totemic.spi.GuestRequest;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import java.time.Duration;
@@ -59,7 +60,8 @@ public final class ReplicatedService<S, C, R> implements OpenState {
         locks = services.resources().heldLocks();
         timeout = type.timeout();
         final Runnable unexpect = services.registry().expect(type.group());
-        actor = services.spawn(RepeatingActor.create(node, type), "totemic-service", ReplicaDispatcher.PROPS);
+        final Optional<Keeping.Note> kept = services.registry().keeping().noteOf(type.group());
+        actor = services.spawn(RepeatingActor.create(node, type, kept), "totemic-service", ReplicaDispatcher.PROPS);
         onClose = () -> {
             services.registry().onClosing(actor.path());
             unexpect.run();
@@ -146,6 +148,11 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     @Override
     public boolean isClosed() {
         return calls.isRefusing();
+    }
+
+    @Override
+    public boolean hasEnded() {
+        return isClosed() || latest.flatMap(Observation::ended).isPresent();
     }
 
     @Override

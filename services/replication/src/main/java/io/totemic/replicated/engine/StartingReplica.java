@@ -95,6 +95,11 @@ final class StartingReplica<S, C, R> {
             return NodeServices.of(node);
         }
 
+        /** Whether the replica is that of a keeper, and no application has adopted it. */
+        boolean isKept() {
+            return kept.isPresent() && !kept.get().isAdopted();
+        }
+
         /** Erases the life and the file of this group. */
         CompletionStage<?> erase(final String group) {
             final CompletableFuture<Done> forgotten = new CompletableFuture<>();
@@ -173,7 +178,8 @@ final class StartingReplica<S, C, R> {
             final ReplicationSettings<S, C> settings,
             final Usage usage,
             final Absences absences,
-            final ClientLine<S, R> client) {
+            final ClientLine<S, R> client,
+            final Optional<Keeping.Note> kept) {
         this.client = client;
         this.usage = usage;
         this.absences = absences;
@@ -195,7 +201,7 @@ final class StartingReplica<S, C, R> {
                                 settings.isDurable(),
                                 settings.windowBytes(),
                                 () -> self.tell(new MemoryShort<>())),
-                services.registry().keeping().noteOf(group));
+                kept);
         final ActorSystem<?> system = context.getSystem();
         memory = new ReplicaMemory<>(services.resources().headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
@@ -360,7 +366,8 @@ final class StartingReplica<S, C, R> {
             loaded = read.loaded();
             memory.onStateBytes(loaded.fileBytes());
             new BudgetShare<>(resources.account(), machine, loaded.tail())
-                    .update(loaded.state(), false, resources.kept().isEmpty());
+                    .update(loaded.state(), false, !resources.isKept());
+            resources.kept().ifPresent(Keeping.Note::onRead);
             join();
             return Behaviors.same();
         }
@@ -386,7 +393,8 @@ final class StartingReplica<S, C, R> {
     /** The actor stays, so that the node is not ready, and clients hear the reason. */
     private Behavior<Command<S, C, R>> refuse(final String reason) {
         refusal = reason;
-        resources.registration().status(false, refusal);
+        resources.kept().ifPresent(Keeping.Note::onRead);
+        resources.registration().stuck(refusal);
         final Optional<ServiceEnd> ended = Optional.of(ServiceEnd.Kind.FAILED.because(refusal));
         client.show(new Observation<>(emptyView(), false, false, ended, Capabilities.NONE, 0, 0, 0));
         client.flush();

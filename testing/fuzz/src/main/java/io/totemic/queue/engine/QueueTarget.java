@@ -4,12 +4,12 @@
  */
 package io.totemic.queue.engine;
 
-import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
 import io.totemic.map.data.Bytes;
+import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.core.QueueCommand;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class QueueTarget implements FuzzTarget {
 
     private static final QueueMachine MACHINE =
-            new QueueMachine(null, PayloadCodec.BYTES, InstantSource.fixed(Instant.EPOCH));
+            new QueueMachine(null, new ShownValues(), InstantSource.fixed(Instant.EPOCH));
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final GroupMember SENDER = new GroupMember(NodeId.of(1), 1);
     private static final Place PLACE = new Place(1, 1);

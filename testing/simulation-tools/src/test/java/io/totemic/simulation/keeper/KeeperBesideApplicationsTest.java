@@ -175,13 +175,10 @@ final class KeeperBesideApplicationsTest {
 
         assertThat(read.size()).isEqualTo(1);
         assertThat(read.get(new Seat("b", 7))).isPresent();
-        assertThat(NodeServices.of(cluster.totemic(3))
-                        .budget()
-                        .states()
-                        .get(0)
-                        .footprint()
-                        .limitBytes())
-                .isZero();
+        assertThat(NodeServices.of(cluster.totemic(3)).budget().states())
+                .filteredOn(state -> state.group().equals(KeptCluster.MAP))
+                .singleElement()
+                .satisfies(state -> assertThat(state.footprint().limitBytes()).isZero());
     }
 
     @SimulatedTest(seeds = 2)

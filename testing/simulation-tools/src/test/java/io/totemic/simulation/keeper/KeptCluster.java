@@ -13,6 +13,7 @@ import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
+import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -60,8 +61,11 @@ public final class KeptCluster {
         return maps;
     }
 
+    /** Without the default lock table, which every keeper has. */
     List<ReplicaRegistry.Inspection> replicas(final int node) {
-        return NodeServices.of(cluster.totemic(node)).registry().inspect();
+        return NodeServices.of(cluster.totemic(node)).registry().inspect().stream()
+                .filter(replica -> !StateTypes.isDefault(replica.status().group()))
+                .toList();
     }
 
     /** The only replica of this node. */

@@ -172,6 +172,11 @@ final class Agreement {
         return !hasApplication;
     }
 
+    /** Whether an application lets this state begin anew as soon as there is quorum. */
+    boolean isDisposable() {
+        return told.values().stream().anyMatch(tell -> !tell.isKeeper() && tell.newLife() == NewLife.WHEN_QUORATE);
+    }
+
     private void compareAdopted() {
         isAdoption = reports.any(Report::isAdopted);
         restores = Restores.of(reports);
@@ -434,7 +439,7 @@ final class Agreement {
      * node. A new state is durable if any member is. Keepers can store any state, so they decide only for a new one
      * that no application has open.
      */
-    private boolean isDurable() {
+    boolean isDurable() {
         if (wasDurable()) {
             return true;
         }

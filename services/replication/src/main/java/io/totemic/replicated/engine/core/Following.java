@@ -9,24 +9,71 @@ import io.totemic.protocol.Capability;
 /**
  * What the replica of a keeper has learnt from the reports of the others. That of an application follows nobody.
  *
- * <p>Source: {@code docs/decisions/0111-keepers.md}.
+ * <p>Source: {@code docs/decisions/0111-keepers.md}, {@code docs/decisions/0156-a-state-belongs-to-the-cluster.md}.
  */
-final class Following {
+public final class Following {
+
+    /** What a replica that is kept beside an application has concluded from the last round. */
+    public enum Verdict {
+        NEEDED,
+        /** Nobody has ever had the state, and whoever has opened it is gone. */
+        ORPHANED,
+        /** The applications let the state begin anew with each quorum, which a keeper would keep them from. */
+        DISPOSABLE
+    }
 
     private final ReplicaSettings settings;
+    private boolean isKeeper;
+    private boolean isSpare;
+    private boolean isDiskWanted;
     private boolean hasSeenRound;
     private boolean hasLeasedReads;
     private boolean hasOnlyKeepers;
+    private Verdict verdict = Verdict.NEEDED;
 
     Following(final ReplicaSettings settings) {
         this.settings = settings;
+        isKeeper = settings.isKeeper();
     }
 
-    /** All members of a round have reported. */
-    void onReports(final Agreement agreement) {
+    /** The keeper runs beside an application. It has no clients, so it never decides that a new state is durable. */
+    void onSpare() {
+        isSpare = true;
+    }
+
+    /** The application on this node goes on with this replica, and wants the state durable. */
+    void onAdopted() {
+        isKeeper = false;
+        isSpare = false;
+        verdict = Verdict.NEEDED;
+    }
+
+    boolean isKeeper() {
+        return isKeeper;
+    }
+
+    /** All members of a round have reported. Returns whether that round lacks the disk that this replica withheld. */
+    boolean onReports(final Agreement agreement) {
         hasSeenRound = true;
         hasLeasedReads = settings.isKeeper() && agreement.hasLeasedReads();
         hasOnlyKeepers = agreement.hasOnlyKeepers();
+        if (!isSpare || isDiskWanted) {
+            return false;
+        }
+        isDiskWanted = agreement.isDurable();
+        verdict = isDiskWanted ? Verdict.NEEDED : verdictOnStateInMemory(agreement);
+        return isDiskWanted && !agreement.isEnough();
+    }
+
+    private static Verdict verdictOnStateInMemory(final Agreement agreement) {
+        if (agreement.hasOnlyKeepers() && agreement.isUntouched()) {
+            return Verdict.ORPHANED;
+        }
+        return agreement.isDisposable() ? Verdict.DISPOSABLE : Verdict.NEEDED;
+    }
+
+    Verdict verdict() {
+        return verdict;
     }
 
     boolean hasOnlyKeepers() {
@@ -35,13 +82,13 @@ final class Following {
 
     /** A keeper that has just started cannot know whether an absent node serves leased reads. */
     boolean awaitsLeases() {
-        return hasSeenRound
-                ? hasLeasedReads
-                : settings.isKeeper() && !settings.policy().mayBeLost();
+        return hasSeenRound ? hasLeasedReads : isKeeper && !settings.policy().mayBeLost();
     }
 
-    /** An older build would take the disk of a keeper for the wish to make the state durable. */
-    Provenance reported(final Provenance own, final CurrentRing ring) {
-        return settings.isKeeper() && !ring.has(Capability.KEEPERS) && !own.isDurable() ? own.withoutDisk() : own;
+    /** An older build, and a round without an application, would take a disk for the wish to make the state durable. */
+    Provenance reported(final Provenance own, final Version version, final CurrentRing ring) {
+        final boolean wouldMislead =
+                (isKeeper && !ring.has(Capability.KEEPERS)) || (isSpare && !isDiskWanted && !version.isKnown());
+        return wouldMislead && !own.isDurable() ? own.withoutDisk() : own;
     }
 }

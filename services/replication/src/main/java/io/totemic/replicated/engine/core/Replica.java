@@ -134,6 +134,28 @@ public final class Replica {
         return rounds.following().awaitsLeases();
     }
 
+    /** Says that the keeper of this replica runs beside an application. Called before the first event. */
+    public void onSpare() {
+        rounds.following().onSpare();
+    }
+
+    /** The application on this node goes on with the replica of its keeper, and wants the state durable. */
+    public void onAdopted(final Effects<ReplicaEffect> out) {
+        rounds.onAdopted();
+        send(out);
+    }
+
+    /** Whether this replica is a spare that should be closed. */
+    public Following.Verdict verdict() {
+        return rounds.following().verdict();
+    }
+
+    /** Whether all that is missing are replicas on nodes that run, so that only another release can help. */
+    public boolean lacksOnlyOpeners() {
+        final NodeSet running = nodesWithoutReplica();
+        return !running.isEmpty() && shortage().absent().isSubsetOf(running);
+    }
+
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
     public boolean isNew() {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();

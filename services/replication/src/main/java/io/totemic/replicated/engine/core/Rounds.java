@@ -288,6 +288,21 @@ public final class Rounds {
         });
     }
 
+    /** The others must hear that an application has the state open, unless they know so and the state is durable. */
+    void onAdopted() {
+        following.onAdopted();
+        if (!phase.hasChosen() || !agreement.isDurable() || agreement.hasOnlyKeepers()) {
+            openAgain();
+        }
+    }
+
+    /** Opens a round because this replica would report otherwise than in the current one. */
+    private void openAgain() {
+        if (agreement != null && takesPart() && !ring.isTransitional()) {
+            open();
+        }
+    }
+
     /** Nothing more of this ring is applied, so that all states from it are prefixes of one sequence. */
     void onGap(final RingId ringId, final Effects<ReplicaEffect> out) {
         if (ring.has(Capability.STOP_AT_GAPS)) {
@@ -365,7 +380,8 @@ public final class Rounds {
         return held.heapBytes();
     }
 
-    List<GroupMember> members() {
+    /** The members that take part in the current round. */
+    public List<GroupMember> members() {
         return members;
     }
 
@@ -424,11 +440,11 @@ public final class Rounds {
                 version(),
                 isWitnessed,
                 settings.newLife(),
-                following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), ring),
+                following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), version(), ring),
                 custody.counting(agreement.roster(), settings.replicas()),
                 ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
-                settings.hasLeasedReads() || settings.isKeeper(),
-                settings.isKeeper(),
+                settings.hasLeasedReads() || following.isKeeper(),
+                following.isKeeper(),
                 ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE,
                 !version().isKnown() && ring.has(Capability.LASTING_SESSIONS)
                         ? census.apply(agreement.roster())
@@ -494,8 +510,11 @@ public final class Rounds {
         }
         agreement.onTold(sender, tell);
         if (agreement.isComplete()) {
-            following.onReports(agreement);
+            final boolean lacksOwnDisk = following.onReports(agreement);
             decide(RoundInput.LAST_REPORT, position, out);
+            if (lacksOwnDisk) {
+                openAgain();
+            }
         }
     }
 
