@@ -4,8 +4,10 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.keeper.Keeper;
 import io.totemic.map.MapSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.faults.ClientFaults;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.spi.NodeServices;
@@ -30,11 +32,24 @@ final class Application {
     private final Map<Instance, List<Workload.Worker>> workers = new LinkedHashMap<>();
     private int clientsStarted;
 
-    Application(final Stage stage) {
+    /** The hosts whose next start holds only the states that the application opens. */
+    private NodeSet notKeeping;
+
+    Application(final Stage stage, final boolean hasWorkloads) {
         this.stage = stage;
         clientFaults = new ClientFaults(stage.random(), CLIENT_PAUSE_MAX_MS, CLIENT_REPAIRS);
+        notKeeping = hasWorkloads && hasOptedOut(stage) ? stage.cluster().all() : NodeSet.EMPTY;
+        workloads = hasWorkloads ? workloadsOn(stage) : List.of();
+    }
+
+    /** In one run of nine, the nodes are like those that a Pekko application starts by itself. */
+    private static boolean hasOptedOut(final Stage stage) {
+        return Math.floorMod(stage.cluster().seed(), 9) == 8;
+    }
+
+    private static List<Workload> workloadsOn(final Stage stage) {
         final Places revisions = new Places("Revisions", stage.findings());
-        workloads = new ArrayList<>(List.of(
+        final List<Workload> workloads = new ArrayList<>(List.of(
                 new GuardedCounting(stage, GuardedCounting.Kind.LOCK, revisions),
                 new GuardedCounting(stage, GuardedCounting.Kind.OFFICE, revisions),
                 new GuardedCounting(stage, GuardedCounting.Kind.ROLE, revisions),
@@ -44,6 +59,19 @@ final class Application {
         if (Copies.isPartOf(stage)) {
             workloads.add(new Copies(stage));
         }
+        return workloads;
+    }
+
+    /** Sets whether the node of the application on this host keeps the states of the cluster from its next start on. */
+    void setKeeping(final NodeId host, final boolean keeps) {
+        notKeeping = keeps ? notKeeping.minus(host) : notKeeping.plus(host);
+    }
+
+    boolean areAllKeeping() {
+        return notKeeping
+                .and(stage.hosts().nodes())
+                .minus(stage.setup().keepers())
+                .isEmpty();
     }
 
     /** Lets each node run the application or a keeper from its next start on. */
@@ -55,6 +83,9 @@ final class Application {
                 NodeServices.of(node).budget().limitTo(Setup.SMALL_BUDGET_BYTES);
             }
             if (!setup.keepers().contains(node.self())) {
+                if (!notKeeping.contains(node.self())) {
+                    Keeper.startBesideApplication(node);
+                }
                 add(new NodeInstance(node, stage.hosts(), mapSettings, stage.findings()));
             }
             return node;

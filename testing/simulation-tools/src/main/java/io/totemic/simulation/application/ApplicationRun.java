@@ -24,22 +24,35 @@ public final class ApplicationRun {
     /** One run in so many ends with a deploy, which lasts as long as all other episodes together. */
     private static final int DEPLOY_IN = 4;
 
+    /** The rollouts come last, because they leave states behind. */
+    private static final int ROLLOUTS_IN = 11;
+
     private static final long LAST_RING_OF_COROSYNC = 40;
     private static final Duration CALM_MAX = Duration.ofMillis(1_500);
 
+    /** What a run does. */
+    public enum Scope {
+        EVERYTHING,
+        /** Nothing but releases and rollbacks, so that a seed takes little time. */
+        ROLLOUTS
+    }
+
     private final Surroundings surroundings;
+    private final Scope scope;
     private final Stage stage;
     private final Findings findings;
 
     /** For this cluster, in which all nodes are down. Its nodes are the hosts, of which it needs at least three. */
-    public ApplicationRun(final SimulatedCluster cluster, final Surroundings surroundings) {
+    public ApplicationRun(final SimulatedCluster cluster, final Surroundings surroundings, final Scope scope) {
         if (cluster.all().size() < Setup.NODES_MIN) {
             throw new IllegalArgumentException(
                     "an application has " + cluster.all().size() + " hosts, must have at least " + Setup.NODES_MIN);
         }
         this.surroundings = surroundings;
+        this.scope = scope;
         final SplittableRandom random = cluster.random().split();
-        final Setup setup = Setup.drawn(cluster.all(), cluster.seed(), random);
+        final Setup drawn = Setup.drawn(cluster.all(), cluster.seed(), random);
+        final Setup setup = scope == Scope.ROLLOUTS ? drawn.forRollouts() : drawn;
         findings = new Findings(cluster);
         stage = new Stage(
                 cluster,
@@ -59,7 +72,11 @@ public final class ApplicationRun {
     /** Runs until the end or the first violation, which it returns with the story of the run. */
     public Optional<String> run() {
         try {
-            play();
+            if (scope == Scope.ROLLOUTS) {
+                play("rollouts", new Rollouts(), start(new Application(stage, false)));
+            } else {
+                play();
+            }
             return Optional.empty();
         } catch (final Findings.Violation violation) {
             return Optional.of(violation.getMessage() + "; " + findings.story());
@@ -75,8 +92,7 @@ public final class ApplicationRun {
         return findings.counts();
     }
 
-    private void play() {
-        final Application application = new Application(stage);
+    private Episode.Cast start(final Application application) {
         final Operator operator = new Operator(stage);
         final Checkpoint checkpoint = new Checkpoint(stage, application, operator);
         final Episode.Cast cast = new Episode.Cast(stage, application, operator, checkpoint, surroundings.sideFault());
@@ -84,12 +100,18 @@ public final class ApplicationRun {
         application.install(surroundings.mapSettings());
         stage.hosts().start(stage.hosts().nodes());
         operator.awaitRing();
+        return cast;
+    }
+
+    private void play() {
+        final Application application = new Application(stage, true);
+        final Episode.Cast cast = start(application);
         IntStream.range(0, stage.setup().hasOnlyKeepers() ? 3 : 2).forEach(any -> application.startClient());
         if (stage.setup().isOlderBuild()) {
             stage.runFor(stage.limits().takeover().plus(stage.upTo(CALM_MAX)));
             new RollingRestart().play(cast);
         }
-        checkpoint.pass();
+        cast.checkpoint().pass();
         for (int number = 0; number < EPISODES; number++) {
             final Episodes.Choice choice =
                     Episodes.draw(stage, number == 0 && stage.setup().hasOldRings() && stage.isDrawn(2));
@@ -103,6 +125,10 @@ public final class ApplicationRun {
         final Episode careless = new CarelessUsers();
         if (careless.isPossible(stage)) {
             play("careless users", careless, cast);
+        }
+        final Episode rollouts = new Rollouts();
+        if (Math.floorMod(stage.cluster().seed(), ROLLOUTS_IN) == 0 && rollouts.isPossible(stage)) {
+            play("rollouts", rollouts, cast);
         }
     }
 

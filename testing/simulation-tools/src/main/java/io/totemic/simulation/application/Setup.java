@@ -88,6 +88,21 @@ record Setup(
                 Duration.ofMillis(random.nextBoolean() ? 1_000 : 2_500));
     }
 
+    /** The same setup, changed as far as {@link Rollouts} need that. */
+    Setup forRollouts() {
+        return new Setup(
+                nodes,
+                hasOnlyKeepers() ? NodeSet.EMPTY : keepers,
+                busy,
+                0,
+                false,
+                isEncrypted,
+                mayEncryptLater,
+                followsCorosync,
+                false,
+                pause);
+    }
+
     private static NodeId anyOf(final NodeSet nodes, final SplittableRandom random) {
         return nodes.get(random.nextInt(nodes.size()));
     }

@@ -20,10 +20,12 @@ import java.util.TreeMap;
 final class ApplicationHistory implements History {
     private final SimulatedCluster cluster;
     private final TreeMap<String, Long> counts = new TreeMap<>();
+    private final ApplicationRun.Scope scope;
     private Variation variation;
 
     /** For this cluster, in which all nodes are down. */
-    ApplicationHistory(final SimulatedCluster cluster) {
+    ApplicationHistory(final SimulatedCluster cluster, final ApplicationRun.Scope scope) {
+        this.scope = scope;
         this.cluster = cluster;
         variation = Variation.plain(cluster.all().size());
     }
@@ -42,7 +44,8 @@ final class ApplicationHistory implements History {
                         Duration.ofMillis(variation.silenceMs()),
                         variation.applyTo(
                                 MapSettings.of(String.class, String.class).durable()),
-                        new SideFaults(cluster, variation)::step));
+                        new SideFaults(cluster, variation)::step),
+                scope);
         final List<String> violations = run.run().stream().toList();
         counts.putAll(run.counts());
         return violations;

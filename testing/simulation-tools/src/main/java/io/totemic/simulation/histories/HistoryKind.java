@@ -6,6 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.DrivenSimulation;
+import io.totemic.simulation.application.ApplicationRun;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.util.Arrays;
 import java.util.Locale;
@@ -112,7 +113,10 @@ public enum HistoryKind {
     SEQUENCER(SequencerHistory::new),
 
     /** All services together, on nodes, keepers and clients, through every fault and the procedures of the manual. */
-    APPLICATION(ApplicationHistory::new);
+    APPLICATION(cluster -> new ApplicationHistory(cluster, ApplicationRun.Scope.EVERYTHING)),
+
+    /** Releases and rollbacks that add and drop states, with a readiness probe, backups, and nodes of 0.5. */
+    ROLLOUTS(cluster -> new ApplicationHistory(cluster, ApplicationRun.Scope.ROLLOUTS));
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state
     private final BiFunction<DrivenSimulation, ClusterSettings, Function<SimulatedCluster, History>> preparation;

@@ -115,7 +115,7 @@ public record Variation(
             // It draws silence and blocks replicas itself, because what it demands depends on them.
             case SICK, SICK_PAIRS -> EnumSet.of(Setting.LINKS, Setting.DEVICE, Setting.LEASED_READS);
             // It blocks replicas itself, and its procedures are those of a cluster without a device.
-            case APPLICATION -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.LEASED_READS);
+            case APPLICATION, ROLLOUTS -> EnumSet.of(Setting.SILENCE, Setting.LINKS, Setting.LEASED_READS);
             // Its limits hold for the one silence that it sets itself.
             case MANY_NODES -> EnumSet.noneOf(Setting.class);
         };
@@ -130,7 +130,7 @@ public record Variation(
             // A majority must remain beside two sick nodes.
             case SICK_PAIRS -> List.of(5, 5, 5, 6, 7);
             // These are hosts, of which one may be a spare.
-            case APPLICATION -> List.of(3, 4, 4, 4, 5, 5);
+            case APPLICATION, ROLLOUTS -> List.of(3, 4, 4, 4, 5, 5);
             // It runs for many minutes.
             case WAITING -> List.of(3, 3, 4);
             case MANY_NODES -> List.of(8, 8, 12, 16);

@@ -6,7 +6,9 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -126,5 +128,16 @@ final class ApplicationHistoryTest {
     @Tag("slow")
     void shouldKeepAllEventsOfATopicToWhichAClientHasGivenASize() {
         assertHolds(4, 339073246653L);
+    }
+
+    @Test
+    void shouldGoThroughReleasesAndRollbacks() {
+        final Set<String> seen = new HashSet<>();
+        Histories.drawn(HistoryKind.ROLLOUTS, OptionalInt.of(3)).run(1, 5, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            seen.addAll(outcome.counts().keySet());
+            return true;
+        });
+        assertThat(seen).contains("rollbacks", "backups", "states destroyed", "rollouts with nodes of 0.5");
     }
 }
