@@ -530,6 +530,9 @@ class _Attachment:
         self.watches: dict[int, Watch] = {}
         self.is_closed = False
         self.is_denied = False
+        # How often the servers have become another cluster, as they do by a restore.
+        self.cluster_changes = 0
+        self._cluster: str | None = None
         # Held during a move, which gives the session another id.
         self.moving = threading.Lock()
         self.numbers = itertools.count(1)
@@ -599,6 +602,16 @@ class _Attachment:
         return None
 
     def _settle(self, session: _Session, opened: _Json) -> None:
+        cluster = opened.get("cluster", self._cluster)
+        if self._cluster not in (None, cluster):
+            _LOG.warning(
+                "The servers are now cluster %s and no longer %s, as after a restore."
+                " This client creates the maps, queues and topics again that it has open and the cluster lacks",
+                cluster,
+                self._cluster,
+            )
+            self.cluster_changes += 1
+        self._cluster = cluster
         with self.changed:
             session.id = opened["session"]
             self.session = session
@@ -1033,23 +1046,29 @@ class _State:
         self._attachment = client._attachment
         self._kind = kind
         self._path: str = f"{kind}/{name}"
-        # A state that was destroyed must not come back by the next call of each client.
-        self._may_create = True
+        self._existed_in: int | None = None
+
+    def _may_create(self) -> bool:
+        """A state that was destroyed in this cluster must not come back by the next call of each client."""
+        return self._existed_in != self._attachment.cluster_changes
+
+    def _on_exists(self) -> None:
+        self._existed_in = self._attachment.cluster_changes
 
     def set_limit(self, size: int) -> None:
         """Sets how many bytes this may hold, for all its users. 0 brings the default back."""
-        fields = {"state": self._path, "create": self._may_create, "bytes": size}
+        fields = {"state": self._path, "create": self._may_create(), "bytes": size}
         self._attachment.ask("set-limits", fields, self._deadline())
-        self._may_create = False
+        self._on_exists()
 
     def _deadline(self) -> float:
         return _now() + self._client._timeout
 
     def _read(self, name: str, fields: _Json) -> _Json:
         answer = self._attachment.ask(
-            name, {self._kind: self.name, "create": self._may_create, **fields}, self._deadline()
+            name, {self._kind: self.name, "create": self._may_create(), **fields}, self._deadline()
         )
-        self._may_create = False
+        self._on_exists()
         return answer
 
     def _idle_write(self) -> tuple[str, _Json]:
@@ -1090,8 +1109,8 @@ class _State:
 
     def _try_to_write(self, write: _Write, name: str, fields: _Json) -> _Json | None:
         """None if the state has lost the session, and the write was certainly not made."""
-        session, attached = self._attachment.attach(self._path, self._may_create, write.deadline)
-        self._may_create = False
+        session, attached = self._attachment.attach(self._path, self._may_create(), write.deadline)
+        self._on_exists()
         number = next(self._attachment.numbers)
         answer = _refusal("NOT_READY", "")
         may_be_made = False
@@ -1444,8 +1463,8 @@ class Consumer:
 
     def _enrol(self) -> _Enrolment:
         deadline = self._queue._deadline()
-        session, attached = self._attachment.attach(self._queue._path, self._queue._may_create, deadline)
-        self._queue._may_create = False
+        session, attached = self._attachment.attach(self._queue._path, self._queue._may_create(), deadline)
+        self._queue._on_exists()
         number = next(self._attachment.numbers)
         enrolment = _Enrolment(session, self._queue._path, {**self._fields, "consumer": number})
         with self._attachment.changed:
