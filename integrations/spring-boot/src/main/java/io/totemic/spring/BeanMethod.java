@@ -16,18 +16,21 @@ import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanExpressionContext;
+import org.springframework.beans.factory.config.BeanExpressionResolver;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** A method of a bean that has one of the starter's annotations. */
-record BeanMethod<A extends Annotation>(BeanFactory beans, String bean, Class<?> owner, Method method, A annotation) {
+record BeanMethod<A extends Annotation>(
+        ConfigurableListableBeanFactory beans, String bean, Class<?> owner, Method method, A annotation) {
 
     /** Looks at the classes of the beans, so that a lazy bean without such a method is not created. */
     static <A extends Annotation> List<BeanMethod<A>> allIn(
@@ -61,6 +64,30 @@ record BeanMethod<A extends Annotation>(BeanFactory beans, String bean, Class<?>
     IllegalStateException wrong(final String rule, final Exception cause) {
         return new IllegalStateException(
                 "@" + annotation.annotationType().getSimpleName() + " on " + this + ": " + rule, cause);
+    }
+
+    /** Such as {@code @JobListener Mails.send}. */
+    String title() {
+        return "@" + annotation.annotationType().getSimpleName() + " " + this;
+    }
+
+    /** A text of the annotation, with its placeholders replaced and its expressions evaluated. */
+    String resolve(final String text, final Environment environment) {
+        final String replaced = environment.resolveRequiredPlaceholders(text);
+        final BeanExpressionResolver expressions = beans.getBeanExpressionResolver();
+        if (!replaced.contains("#{") || expressions == null) {
+            return replaced;
+        }
+        try {
+            final Object value = expressions.evaluate(replaced, new BeanExpressionContext(beans, null));
+            require(value != null, "the expression " + text + " has no value");
+            return value.toString();
+        } catch (final BeansException failure) {
+            throw wrong(
+                    "the expression " + text + " has failed: "
+                            + failure.getMostSpecificCause().getMessage(),
+                    failure);
+        }
     }
 
     void require(final boolean holds, final String rule) {

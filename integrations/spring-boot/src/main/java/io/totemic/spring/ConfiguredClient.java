@@ -7,8 +7,6 @@ package io.totemic.spring;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.ClientFolder;
-import io.totemic.client.wire.StateName;
-import io.totemic.queue.QueueStore;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -51,6 +49,7 @@ final class ConfiguredClient {
         apply("token", properties.token(), builder::token);
         apply("ca-file", properties.caFile(), file -> builder.caFile(Path.of(file)));
         apply("timeout", properties.timeout(), builder::timeout);
+        apply("prefix", properties.prefix(), builder::prefix);
         apply("client-name", properties.clientName(), builder::name);
         apply("session-timeout", properties.sessionTimeout(), builder::sessionTimeout);
         return builder.connect();
@@ -67,13 +66,5 @@ final class ConfiguredClient {
         } catch (final IllegalArgumentException e) {
             throw new IllegalStateException("totemic." + property + ": " + e.getMessage(), e);
         }
-    }
-
-    /** A client that the application has started during an outage cannot know, and does not wait. */
-    static boolean hasQueue(final TotemicClient client, final String name) {
-        return client.server().isPresent()
-                && client.exists(new StateName(QueueStore.KIND, name))
-                        .toCompletableFuture()
-                        .join();
     }
 }

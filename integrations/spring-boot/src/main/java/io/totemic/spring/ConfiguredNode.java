@@ -6,7 +6,6 @@ package io.totemic.spring;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Totemic;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.embedded.NodeBuilder;
 import io.totemic.log.NodeLoggers;
@@ -14,16 +13,10 @@ import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
-import io.totemic.queue.QueueStore;
-import io.totemic.spi.NodeServices;
-import io.totemic.storage.RecordFiles;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Starts a node as the properties say. Errors name properties, not the methods of the builder. */
@@ -34,7 +27,6 @@ final class ConfiguredNode {
     private static final String DNS = "totemic.discovery.dns.";
 
     private static final int DEFAULT_INITIAL_NODES = 3;
-    private static final int LISTED_WITHIN_S = 5;
 
     private ConfiguredNode() {}
 
@@ -168,30 +160,5 @@ final class ConfiguredNode {
         if (!condition) {
             throw new IllegalStateException(rule);
         }
-    }
-
-    static NodeHealth healthOf(final Totemic totemic) {
-        final Map<String, String> waiting = new TreeMap<>();
-        totemic.replicas().status().stream()
-                .filter(replica -> !replica.isServing())
-                .forEach(replica -> waiting.put(replica.group(), replica.reason()));
-        final String whileRunning =
-                waiting.isEmpty() && !NodeServices.of(totemic).users().isLeaving() ? "UP" : "OUT_OF_SERVICE";
-        return new NodeHealth(
-                NodeServices.of(totemic).users().hasEnded() ? "DOWN" : whileRunning,
-                Map.of("node", totemic.self().unsigned(), "waiting", waiting));
-    }
-
-    /** Whether this node has a file of the queue. */
-    static boolean hasQueue(final Totemic totemic, final String name) {
-        return NodeServices.of(totemic)
-                .resources()
-                .files()
-                .names()
-                .toCompletableFuture()
-                .orTimeout(LISTED_WITHIN_S, TimeUnit.SECONDS)
-                .thenApply(files -> files.contains(RecordFiles.nameOf(QueueStore.KIND.groupOf(name))))
-                .exceptionally(notStarted -> false)
-                .join();
     }
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.spring;
 
-import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.queue.Job;
 import io.totemic.queue.Redelivery;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
@@ -32,38 +30,48 @@ record DeclaredSchedules(
     private static final String QUEUE_PROPERTY = "totemic.repeated-jobs-queue";
 
     /** Empty if this instance has nothing to run, and no earlier release can have left a schedule behind. */
-    Optional<Supplier<Subscription>> open() {
+    Optional<Declared> open() {
         final Map<String, Schedule> schedules = new TreeMap<>();
         final Map<String, WorkQueue.Handler<String>> handlers = new HashMap<>();
+        final Map<String, String> tasks = new HashMap<>();
         for (final BeanMethod<RepeatedJob> job : BeanMethod.allIn(beans, RepeatedJob.class)) {
-            if (!text(job.annotation().cron()).equals(Scheduled.CRON_DISABLED)) {
+            if (!text(job, job.annotation().cron()).equals(Scheduled.CRON_DISABLED)) {
                 final String id = job.annotation().id().isEmpty()
                         ? job.toString()
-                        : text(job.annotation().id());
+                        : text(job, job.annotation().id());
                 job.require(
                         schedules.put(id, scheduleOf(id, job)) == null,
                         "another job has the id " + id + ": give it an id of its own");
                 handlers.put(id, handlerOf(job));
+                tasks.merge(
+                        job.title(),
+                        "runs by the schedule " + schedules.get(id),
+                        (one, other) -> one + ", and " + other);
             }
         }
         final Optional<String> name = queueName();
-        if (schedules.isEmpty() && name.filter(backend.hasQueue()).isEmpty()) {
+        if (schedules.isEmpty() && name.filter(backend::hasQueue).isEmpty()) {
             return Optional.empty();
         }
-        final TypedQueue<String> queue = (TypedQueue<String>) backend.coordinator()
-                .queue(
-                        name.orElseThrow(() ->
-                                new IllegalStateException("@RepeatedJob on a client needs spring.application.name or "
-                                        + QUEUE_PROPERTY + ", which tells its jobs from those of other applications")),
-                        String.class);
+        final String queueName = name.orElseThrow(() ->
+                new IllegalStateException("@RepeatedJob on a client needs spring.application.name, totemic.prefix or "
+                        + QUEUE_PROPERTY + ", which tells its jobs from those of other applications"));
+        // A node that does not keep states needs the queue even if it runs none of its jobs.
+        final var unused = backend.coordinator().queue(queueName, String.class);
         final ConsumerRules rules =
                 new ConsumerRules("totemic.repeated-jobs", properties.repeatedJobs(), properties.jobs());
         final int slots = rules.slots(Math.max(1, schedules.size()));
         final Redelivery redelivery = rules.redelivery();
-        return rules.isEnabled()
-                ? Optional.of(
-                        () -> queue.consumeDeclared(schedules, id -> id, slots, redelivery, job -> run(handlers, job)))
-                : Optional.empty();
+        if (!rules.isEnabled()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Declared(tasks, () -> {
+            final TypedQueue<String> queue = backend.ownQueue(queueName, backend.codecOf(String.class));
+            return Declared.Running.of(
+                    () -> queue.consumeDeclared(schedules, id -> id, slots, redelivery, job -> run(handlers, job)),
+                    queue::hindrance,
+                    queue::close);
+        }));
     }
 
     /** The value names the method, because a dead run that is retried has an id of its own. */
@@ -81,13 +89,15 @@ record DeclaredSchedules(
         final Optional<String> application = Optional.ofNullable(environment.getProperty("spring.application.name"));
         return Optional.ofNullable(properties.repeatedJobsQueue())
                 .or(() -> application.map(name -> name + "-repeated-jobs"))
-                .or(() -> Optional.of("repeated-jobs").filter(name -> !ClientMode.isOn(environment)));
+                .or(() -> Optional.of("repeated-jobs")
+                        .filter(name -> !ClientMode.isOn(environment)
+                                || !backend.resolve(name).equals(name)));
     }
 
     private Schedule scheduleOf(final String id, final BeanMethod<RepeatedJob> job) {
-        final String cron = text(job.annotation().cron());
-        final String every = text(job.annotation().every());
-        final String zone = text(job.annotation().zone());
+        final String cron = text(job, job.annotation().cron());
+        final String every = text(job, job.annotation().every());
+        final String zone = text(job, job.annotation().zone());
         job.require(cron.isEmpty() != every.isEmpty(), "give either cron or every");
         job.require(zone.isEmpty() || every.isEmpty(), "a zone has no effect on every");
         try {
@@ -110,7 +120,7 @@ record DeclaredSchedules(
         return parameters.isEmpty() ? run -> method.call() : method::call;
     }
 
-    private String text(final String withPlaceholders) {
-        return environment.resolveRequiredPlaceholders(withPlaceholders).strip();
+    private String text(final BeanMethod<RepeatedJob> job, final String given) {
+        return job.resolve(given, environment).strip();
     }
 }

@@ -28,6 +28,6 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface JobListener {
 
-    /** The name of the queue. May contain placeholders. */
+    /** The name of the queue. May contain placeholders and expressions. */
     String value();
 }

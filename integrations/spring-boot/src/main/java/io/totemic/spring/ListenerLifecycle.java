@@ -5,52 +5,83 @@
 package io.totemic.spring;
 
 import io.totemic.async.Activities;
-import io.totemic.map.Subscription;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Starts the annotated methods when all beans are ready, and stops them first, like the listener containers of Spring.
- * When the context closes, it also drains the consumers that were opened by hand.
+ * In between, a thread keeps them running, and with them the JVM. When the context closes, this also drains the
+ * consumers that were opened by hand.
  */
-final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingleton {
+final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingleton, DisposableBean {
 
     /** That of Spring's containers for Kafka and JMS, which stop before the web server does. */
     private static final int PHASE = DEFAULT_PHASE - 100;
 
-    private final Supplier<List<Supplier<Subscription>>> opener;
+    private static final long REVIEWED_EVERY_MS = 500;
+
+    private final Supplier<List<Declared>> finder;
     private final Activities activities;
     private final BooleanSupplier isClosing;
-    private final List<Subscription> started = new CopyOnWriteArrayList<>();
-    private volatile List<Supplier<Subscription>> starts = List.of();
+    private final CountDownLatch destroyed = new CountDownLatch(1);
+    private volatile List<Declared> all = List.of();
     private volatile boolean isRunning;
+    private boolean isSupervised;
 
-    /** {@code opener} opens the queues and topics, and returns what starts their subscriptions. */
+    /** {@code finder} checks the annotated methods, and opens their queues and topics. */
     ListenerLifecycle(
-            final Supplier<List<Supplier<Subscription>>> opener,
-            final Activities activities,
-            final BooleanSupplier isClosing) {
-        this.opener = opener;
+            final Supplier<List<Declared>> finder, final Activities activities, final BooleanSupplier isClosing) {
+        this.finder = finder;
         this.activities = activities;
         this.isClosing = isClosing;
     }
 
     @Override
     public void afterSingletonsInstantiated() {
-        starts = opener.get();
+        all = finder.get();
     }
 
     @Override
-    public void start() {
+    public synchronized void start() {
         isRunning = true;
-        starts.forEach(start -> started.add(start.get()));
+        all.forEach(Declared::start);
+        if (!isSupervised && all.stream().anyMatch(Declared::hasMethods)) {
+            isSupervised = true;
+            final Thread supervisor = new Thread(this::supervise, "totemic-listeners");
+            // All threads of a client are daemons, so an application without a web server would end at once.
+            supervisor.setDaemon(false);
+            supervisor.start();
+        }
+    }
+
+    private void supervise() {
+        try {
+            while (!destroyed.await(REVIEWED_EVERY_MS, TimeUnit.MILLISECONDS)) {
+                if (!isClosing.getAsBoolean()) {
+                    all.forEach(Declared::review);
+                }
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Why each method does not run, for those that do not. */
+    Map<String, String> stopped() {
+        final Map<String, String> reasons = new TreeMap<>();
+        all.forEach(declared -> reasons.putAll(declared.stopped()));
+        return reasons;
     }
 
     @Override
@@ -60,8 +91,7 @@ final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingle
         if (isClosing.getAsBoolean()) {
             ends.add(activities.stop(Activities.Kind.CONSUMER));
         }
-        started.forEach(subscription -> ends.add(subscription.closeAsync()));
-        started.clear();
+        all.forEach(declared -> ends.add(declared.stop()));
         final var unused = CompletableFuture.allOf(
                         ends.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> onStopped.run());
@@ -70,6 +100,11 @@ final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingle
     @Override
     public void stop() {
         stop(() -> {});
+    }
+
+    @Override
+    public void destroy() {
+        destroyed.countDown();
     }
 
     @Override

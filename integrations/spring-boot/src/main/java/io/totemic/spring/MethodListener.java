@@ -4,39 +4,56 @@
  */
 package io.totemic.spring;
 
+import io.totemic.async.Hindrance;
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.Place;
+import io.totemic.topic.From;
 import io.totemic.topic.TopicEvent;
 import io.totemic.topic.TopicListener;
 import java.util.Optional;
 import org.springframework.util.ReflectionUtils;
 
-/** Calls a {@link TopicSubscriber}. It remembers its place, so that a context that is started again misses nothing. */
+/** Calls a {@link TopicSubscriber}. It remembers its place, so that a later subscription misses nothing. */
 final class MethodListener implements TopicListener<Object> {
 
     private final String topic;
+    private final Class<?> values;
     private final BeanMethod.Invoker method;
     private final boolean takesEvent;
     private final boolean takesGaps;
     private final ObservedJobs observed;
     private volatile Place position;
+    private volatile Optional<Hindrance> ending = Optional.empty();
 
     MethodListener(
             final String topic,
+            final Class<?> values,
             final BeanMethod.Invoker method,
             final boolean takesEvent,
             final boolean takesGaps,
             final ObservedJobs observed) {
         this.topic = topic;
+        this.values = values;
         this.method = method;
         this.takesEvent = takesEvent;
         this.takesGaps = takesGaps;
         this.observed = observed;
     }
 
-    /** Empty before the first subscription has begun. */
-    Optional<Place> position() {
-        return Optional.ofNullable(position);
+    /** Where the next subscription, which is about to begin, goes on. Empty unless an earlier one has begun. */
+    Optional<From> resumption() {
+        ending = Optional.empty();
+        return Optional.ofNullable(position).map(From::after);
+    }
+
+    /** Why the last subscription has ended; empty if it has not. */
+    Optional<Hindrance> ending() {
+        return ending;
+    }
+
+    @Override
+    public void onEnded(final Throwable cause) {
+        ending = Optional.of(new Hindrance(String.valueOf(cause.getMessage()), true));
     }
 
     @Override
@@ -47,7 +64,11 @@ final class MethodListener implements TopicListener<Object> {
     @Override
     public void onEvent(final Place place, final String key, final Object value) {
         position = place;
-        observed.observeEvent(topic, () -> call(takesEvent ? new TopicEvent.Published<>(place, key, value) : value));
+        // Otherwise it is another case of a sealed type.
+        if (values.isInstance(value)) {
+            observed.observeEvent(
+                    topic, () -> call(takesEvent ? new TopicEvent.Published<>(place, key, value) : value));
+        }
     }
 
     @Override

@@ -21,12 +21,12 @@ final class NodeClaims implements JobClaims {
     private final Totemic totemic;
     private final ReplicatedMap<String, String> map;
 
-    NodeClaims(final Totemic totemic) {
+    NodeClaims(final Totemic totemic, final String name) {
         this.totemic = totemic;
         // The scheduler's thread waits for the answers, so they must not wait for the application's callbacks.
         map = ReplicatedMap.open(
                 totemic,
-                MAP,
+                name,
                 MapSettings.of(String.class, String.class).durable().withDirectCallbacks());
     }
 

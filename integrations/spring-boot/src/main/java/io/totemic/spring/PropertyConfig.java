@@ -38,6 +38,7 @@ final class PropertyConfig {
         // Spring stops the node after the last request. A hook of the JVM would do so at once.
         config.values.put("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook", "off");
         Optional.ofNullable(properties.nodeId()).ifPresent(id -> config.values.put("totemic.node-id", id.toString()));
+        Optional.ofNullable(properties.prefix()).ifPresent(prefix -> config.values.put("totemic.prefix", prefix));
         properties.cluster().forEach(config::addToCluster);
         properties.settings().forEach(config::addSetting);
         if (properties.http().clientTokenFile() != null) {

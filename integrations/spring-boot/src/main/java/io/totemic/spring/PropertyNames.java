@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -45,6 +46,7 @@ final class PropertyNames {
                             "enabled",
                             "alone",
                             "name",
+                            "prefix",
                             "peers",
                             "self",
                             "node-id",
@@ -85,6 +87,7 @@ final class PropertyNames {
     private static final Set<String> OF_COMMANDS = Set.of("totemic.java.opts", "totemic.fencing.token");
 
     private static final Pattern OF_QUEUE = Pattern.compile("(totemic\\.queues[.\\[].+)\\.[^.]+");
+    private static final Pattern WITH_DOTS = Pattern.compile("totemic\\.queues\\.([^.\\[]+\\.[^\\[]+)\\.([^.]+)");
     private static final Pattern OF_JOBS = Pattern.compile("totemic(jobs|queues|repeatedjobs).*");
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("totemic");
 
@@ -161,6 +164,9 @@ final class PropertyNames {
                                 refusals.add(new PropertyNames().unknown(name));
                             } else if (!isProperty(name)) {
                                 warn("In the environment, " + new PropertyNames().unknown(name));
+                            } else if (!isEnvironment && WITH_DOTS.matcher(name).matches()) {
+                                refusals.add(name + " names a queue with a dot, which needs brackets: "
+                                        + WITH_DOTS.matcher(name).replaceFirst("totemic.queues[$1].$2"));
                             } else if (!name.equals("totemic.enabled")) {
                                 whyIgnored(name, environment, isOwn).ifPresent(why -> warn(name + why));
                             }
@@ -178,6 +184,12 @@ final class PropertyNames {
             return Optional.empty();
         }
         final boolean isOfClient = OF_CLIENT.matcher(letters).matches();
+        // A test may set totemic.alone over the profile of a client.
+        final boolean isAlone =
+                Binder.get(environment).bind("totemic.alone", Boolean.class).orElse(false);
+        if (!isOwn && (letters.equals("totemicprefix") || (isOfClient && isAlone))) {
+            return Optional.empty();
+        }
         final boolean choosesMode = letters.startsWith("totemicservers") || letters.equals("totemicalone");
         if (ClientMode.isOn(environment)) {
             return choosesMode || (isOfClient && !isOwn)

@@ -20,7 +20,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * void report() { ... }
  * </pre>
  *
- * <p>The schedule is removed when no running instance declares it any more. All texts may contain placeholders.
+ * <p>The schedule is removed when no running instance declares it any more. All texts may contain placeholders and
+ * expressions.
  */
 @Documented
 @Reflective

@@ -22,10 +22,10 @@ import org.springframework.aot.hint.annotation.Reflective;
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 public @interface TopicSubscriber {
 
-    /** The name of the topic. May contain placeholders. */
+    /** The name of the topic. May contain placeholders and expressions. */
     String value();
 
-    /** Only events whose keys begin with this. May contain placeholders. */
+    /** Only events whose keys begin with this. May contain placeholders and expressions. */
     String prefix() default "";
 
     /** Whether to begin with the oldest event that the topic retains, and not with the next one. */

@@ -59,12 +59,7 @@ public class TotemicAutoConfiguration {
     @Bean
     @Conditional(ClientMode.class)
     Backend totemicClientBackend(final TotemicClient client) {
-        return new Backend(
-                client,
-                () -> NodeHealth.of(client),
-                () -> new ClientClaims(client),
-                client.activities(),
-                queue -> ConfiguredClient.hasQueue(client, queue));
+        return new ClientBackend(client);
     }
 
     @Bean
@@ -80,8 +75,7 @@ public class TotemicAutoConfiguration {
                     final ObservedJobs observed =
                             new ObservedJobs(registry.getIfUnique(() -> ObservationRegistry.NOOP));
                     backend.activities().onStarted(observed);
-                    final var listeners =
-                            new DeclaredListeners(beans, environment, backend.coordinator(), properties, observed);
+                    final var listeners = new DeclaredListeners(beans, environment, backend, properties, observed);
                     final var schedules = new DeclaredSchedules(beans, environment, backend, properties);
                     return Stream.concat(listeners.open().stream(), schedules.open().stream())
                             .toList();
@@ -140,12 +134,7 @@ public class TotemicAutoConfiguration {
 
         @Bean
         Backend totemicNodeBackend(final EmbeddedNode node, final Totemic totemic) {
-            return new Backend(
-                    node,
-                    () -> ConfiguredNode.healthOf(totemic),
-                    () -> new NodeClaims(totemic),
-                    totemic.services().activities(),
-                    queue -> ConfiguredNode.hasQueue(totemic, queue));
+            return new NodeBackend(node, totemic);
         }
 
         @Bean
@@ -180,9 +169,10 @@ public class TotemicAutoConfiguration {
     static class Boot3Health {
         @Bean
         @ConditionalOnMissingBean(name = "totemicHealthIndicator")
-        org.springframework.boot.actuate.health.HealthIndicator totemicHealthIndicator(final Backend backend) {
+        org.springframework.boot.actuate.health.HealthIndicator totemicHealthIndicator(
+                final Backend backend, final ListenerLifecycle listeners) {
             return () -> {
-                final NodeHealth health = backend.health().get();
+                final NodeHealth health = backend.health().without(listeners.stopped());
                 return org.springframework.boot.actuate.health.Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -197,9 +187,9 @@ public class TotemicAutoConfiguration {
     static class Boot4Health {
         @Bean
         @ConditionalOnMissingBean(name = "totemicHealthIndicator")
-        HealthIndicator totemicHealthIndicator(final Backend backend) {
+        HealthIndicator totemicHealthIndicator(final Backend backend, final ListenerLifecycle listeners) {
             return () -> {
-                final NodeHealth health = backend.health().get();
+                final NodeHealth health = backend.health().without(listeners.stopped());
                 return Health.status(health.status())
                         .withDetails(health.details())
                         .build();
@@ -214,7 +204,7 @@ public class TotemicAutoConfiguration {
         @Bean
         @Lazy(false)
         LockProvider totemicLockProvider(final Backend backend) {
-            return new TotemicLockProvider(backend.claims().get());
+            return new TotemicLockProvider(backend.claims());
         }
 
         /** Schedulers end first, so that their last jobs can unlock. */

@@ -70,7 +70,7 @@ public final class TotemicLockProvider implements ExtensibleLockProvider, AutoCl
 
     /** Opens the map {@code shedlock} on this node. */
     public TotemicLockProvider(final Totemic totemic) {
-        this(new NodeClaims(totemic));
+        this(new NodeClaims(totemic, JobClaims.MAP));
     }
 
     /** Uses the map {@code shedlock} of the servers. Attempts are skipped once none has served for five seconds. */

@@ -45,6 +45,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param repeatedJobs The rules of all methods with RepeatedJob, where they differ.
  * @param repeatedJobsQueue The queue of those methods; by default spring.application.name and "-repeated-jobs".
  * @param clientFolder The folder for clients from totemic setup, instead of servers, token-file and ca-file.
+ * @param prefix Begins the names of all maps, queues, topics, elections and locks of this application, such as
+ *     billing/.
  */
 @ConfigurationProperties(prefix = "totemic", ignoreUnknownFields = false)
 public record TotemicProperties(
@@ -75,10 +77,73 @@ public record TotemicProperties(
         @DefaultValue Map<String, Jobs> queues,
         Jobs repeatedJobs,
         String repeatedJobsQueue,
-        String clientFolder) {
+        String clientFolder,
+        String prefix) {
 
     @ConstructorBinding
     public TotemicProperties {}
+
+    /** Without a prefix. */
+    public TotemicProperties(
+            final boolean enabled,
+            final boolean alone,
+            final String name,
+            final List<String> peers,
+            final String self,
+            final Integer nodeId,
+            final Dns dns,
+            final String keyFile,
+            final String key,
+            final boolean unencrypted,
+            final Integer udpPort,
+            final String stateDirectory,
+            final Http http,
+            final Map<String, String> cluster,
+            final Map<String, String> settings,
+            final Https https,
+            final List<String> servers,
+            final String tokenFile,
+            final String token,
+            final String caFile,
+            final Duration timeout,
+            final String clientName,
+            final Duration sessionTimeout,
+            final Jobs jobs,
+            final Map<String, Jobs> queues,
+            final Jobs repeatedJobs,
+            final String repeatedJobsQueue,
+            final String clientFolder) {
+        this(
+                enabled,
+                alone,
+                name,
+                peers,
+                self,
+                nodeId,
+                dns,
+                keyFile,
+                key,
+                unencrypted,
+                udpPort,
+                stateDirectory,
+                http,
+                cluster,
+                settings,
+                https,
+                servers,
+                tokenFile,
+                token,
+                caFile,
+                timeout,
+                clientName,
+                sessionTimeout,
+                jobs,
+                queues,
+                repeatedJobs,
+                repeatedJobsQueue,
+                clientFolder,
+                null);
+    }
 
     /** Without a folder for clients. */
     public TotemicProperties(

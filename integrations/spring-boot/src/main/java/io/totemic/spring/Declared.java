@@ -1,0 +1,112 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.spring;
+
+import io.totemic.async.Hindrance;
+import io.totemic.log.NodeLoggers;
+import io.totemic.map.Subscription;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/** What one annotation declares: a consumer or a subscriber on a handle of its own. Safe from any thread. */
+final class Declared {
+
+    /** A handle, and the subscription on it. */
+    record Running(Subscription subscription, Supplier<Optional<Hindrance>> hindrance, Runnable closeHandle) {
+
+        /** Closes the handle if {@code subscribe} fails. */
+        static Running of(
+                final Supplier<Subscription> subscribe,
+                final Supplier<Optional<Hindrance>> hindrance,
+                final Runnable closeHandle) {
+            try {
+                return new Running(subscribe.get(), hindrance, closeHandle);
+            } catch (final RuntimeException refused) {
+                closeHandle.run();
+                throw refused;
+            }
+        }
+    }
+
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
+
+    private final Map<String, String> tasks;
+    private final Supplier<Running> opener;
+
+    /** Null while the context is stopped, and after a failed attempt to open it again. */
+    private Running running;
+
+    private boolean isStarted;
+    private volatile Optional<String> trouble = Optional.empty();
+
+    /** {@code tasks} says what each method does, such as "handles queue mails". */
+    Declared(final Map<String, String> tasks, final Supplier<Running> opener) {
+        this.tasks = new TreeMap<>(tasks);
+        this.opener = opener;
+    }
+
+    /** False for the consumer that only removes the schedules of an earlier release. */
+    boolean hasMethods() {
+        return !tasks.isEmpty();
+    }
+
+    synchronized void start() {
+        running = opener.get();
+        isStarted = true;
+        tasks.forEach((method, task) -> MAIN.info("{} {}", method, task));
+    }
+
+    /** Opens the state again if it was destroyed, and notes what else is wrong. */
+    synchronized void review() {
+        if (!isStarted || !hasMethods()) {
+            return;
+        }
+        final Optional<Hindrance> hindrance = running == null ? Optional.empty() : running.hindrance.get();
+        if (hindrance.filter(Hindrance::isGone).isPresent()) {
+            if (trouble.isEmpty()) {
+                MAIN.warn(
+                        "Starting {} again: {}",
+                        String.join(", ", tasks.keySet()),
+                        hindrance.get().reason());
+            }
+            final var unused = end();
+        }
+        trouble = hindrance.map(Hindrance::reason);
+        if (running == null) {
+            try {
+                running = opener.get();
+            } catch (final RuntimeException refused) {
+                trouble = Optional.of(String.valueOf(refused.getMessage()));
+            }
+        }
+    }
+
+    /** Why each of the methods does not run; empty if they do. Never waits. */
+    Map<String, String> stopped() {
+        final Map<String, String> reasons = new TreeMap<>();
+        trouble.ifPresent(reason -> tasks.keySet().forEach(method -> reasons.put(method, reason)));
+        return reasons;
+    }
+
+    /** Completes when the methods have returned. */
+    synchronized CompletionStage<Void> stop() {
+        isStarted = false;
+        trouble = Optional.empty();
+        return end();
+    }
+
+    private CompletionStage<Void> end() {
+        final Running last = running;
+        running = null;
+        return last == null
+                ? CompletableFuture.completedFuture(null)
+                : last.subscription.closeAsync().whenComplete((done, failure) -> last.closeHandle.run());
+    }
+}
