@@ -163,10 +163,14 @@ final class JacksonForms {
         }
     }
 
-    /** Asks the reader itself, which alone knows aliases, unwrapped fields and setters for any name. */
+    /**
+     * Asks the reader itself, which alone knows aliases, other spellings, unwrapped fields and setters for any name.
+     */
     private boolean isForeign(final String name) {
         try {
-            exact.readValue(JsonNodeFactory.instance.objectNode().putNull(name));
+            tolerant.get()
+                    .with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .readValue(JsonNodeFactory.instance.objectNode().putNull(name));
             return false;
         } catch (final UnrecognizedPropertyException unknown) {
             return unknown.getKnownPropertyIds() != null
