@@ -42,7 +42,7 @@ final class OddNamesTest {
         log.list = new CopyOnWriteArrayList<>();
         log.start();
         root.addAppender(log);
-        root.setLevel(Level.INFO);
+        root.setLevel(Level.DEBUG);
     }
 
     @AfterEach

@@ -37,6 +37,11 @@ final class Declared {
 
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
+    /**
+     * A state that is gone again and again, such as a topic that the token may not create, is opened ever more rarely.
+     */
+    private static final int REVIEWS_BETWEEN_OPENINGS_MAX = 16;
+
     private final Map<String, String> tasks;
     private final Supplier<Running> opener;
 
@@ -44,6 +49,8 @@ final class Declared {
     private Running running;
 
     private boolean isStarted;
+    private long reviewsSinceOpening;
+    private int reviewsBetweenOpenings = 1;
     private volatile Optional<String> trouble = Optional.empty();
 
     /** {@code tasks} says what each method does, such as "handles queue mails". */
@@ -68,23 +75,27 @@ final class Declared {
         if (!isStarted || !hasMethods()) {
             return;
         }
-        final Optional<Hindrance> hindrance = running == null ? Optional.empty() : running.hindrance.get();
-        if (hindrance.filter(Hindrance::isGone).isPresent()) {
-            if (trouble.isEmpty()) {
-                MAIN.warn(
-                        "Starting {} again: {}",
-                        String.join(", ", tasks.keySet()),
-                        hindrance.get().reason());
-            }
-            final var unused = end();
-        }
+        reviewsSinceOpening++;
+        final Optional<Hindrance> hindrance =
+                running == null ? trouble.map(reason -> new Hindrance(reason, true)) : running.hindrance.get();
         trouble = hindrance.map(Hindrance::reason);
-        if (running == null) {
-            try {
-                running = opener.get();
-            } catch (final RuntimeException refused) {
-                trouble = Optional.of(String.valueOf(refused.getMessage()));
-            }
+        if (hindrance.filter(Hindrance::isGone).isPresent() && reviewsSinceOpening >= reviewsBetweenOpenings) {
+            openAgain(hindrance.get().reason());
+        }
+    }
+
+    private void openAgain(final String reason) {
+        final boolean hasRunForLong = reviewsSinceOpening > 2 * REVIEWS_BETWEEN_OPENINGS_MAX;
+        if (hasRunForLong || reviewsBetweenOpenings == 1) {
+            MAIN.warn("Starting {} again: {}", String.join(", ", tasks.keySet()), reason);
+        }
+        reviewsBetweenOpenings = hasRunForLong ? 2 : Math.min(REVIEWS_BETWEEN_OPENINGS_MAX, 2 * reviewsBetweenOpenings);
+        reviewsSinceOpening = 0;
+        final var unused = end();
+        try {
+            running = opener.get();
+        } catch (final RuntimeException refused) {
+            trouble = Optional.of(String.valueOf(refused.getMessage()));
         }
     }
 

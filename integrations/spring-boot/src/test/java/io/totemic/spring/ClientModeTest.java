@@ -202,8 +202,11 @@ final class ClientModeTest {
                 .isPresent();
         assertThat(PropertyNames.whyIgnored("totemic.token.file", environment, false))
                 .isEmpty();
-        properties.put("totemic.alone", true);
+        properties.remove("totemic.servers");
         assertThat(PropertyNames.whyIgnored("totemic.token.file", environment, false))
                 .isPresent();
+        properties.put("totemic.alone", true);
+        assertThat(PropertyNames.whyIgnored("totemic.token.file", environment, false))
+                .isEmpty();
     }
 }

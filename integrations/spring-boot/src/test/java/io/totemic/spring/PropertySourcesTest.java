@@ -98,6 +98,7 @@ final class PropertySourcesTest {
                         Map.of(),
                         jobs,
                         "1",
+                        "1",
                         "1"));
     }
 
