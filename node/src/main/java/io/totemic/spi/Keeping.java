@@ -5,7 +5,6 @@
 package io.totemic.spi;
 
 import io.totemic.Replicas;
-import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
@@ -137,7 +136,7 @@ public final class Keeping {
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private volatile Host host = Host.NONE;
     private volatile ClusterId cluster = ClusterId.NONE;
-    private volatile boolean isClusterPending;
+    private volatile boolean hasHadQuorum;
     private volatile NodeSet keepers = NodeSet.EMPTY;
     private volatile List<Replicas.Status> missing = List.of();
 
@@ -229,20 +228,19 @@ public final class Keeping {
         return Set.copyOf(declined);
     }
 
-    /** The members of the ring count by this roster. */
-    public void onRoster(final AgreedRoster roster) {
-        cluster = roster.isSettled() ? roster.cluster() : cluster;
-        isClusterPending = !roster.votes().isEmpty() && !cluster.isKnown();
+    /** The ring has quorum, and this identity; {@link ClusterId#NONE} while its members disagree. */
+    public void onQuorum(final ClusterId now) {
+        cluster = now.isKnown() ? now : cluster;
+        hasHadQuorum = true;
+    }
+
+    public boolean hasHadQuorum() {
+        return hasHadQuorum;
     }
 
     /** The cluster whose states the keeper holds. Its clients create theirs again in another one. */
     public ClusterId cluster() {
         return cluster;
-    }
-
-    /** Whether {@link #cluster} is not known yet, but will be. */
-    public boolean isClusterPending() {
-        return isClusterPending;
     }
 
     /** Updates which daemons of the ring are keepers. */

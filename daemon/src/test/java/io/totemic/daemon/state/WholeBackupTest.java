@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.daemon.Daemon;
 import io.totemic.lock.LockTable;
@@ -44,8 +45,11 @@ import picocli.CommandLine;
 @Timeout(180)
 final class WholeBackupTest {
 
+    /** Only on such nodes can a map be closed. */
+    private static final Config NOT_KEEPING = ConfigFactory.parseString("totemic.replicas.keep = off");
+
     @RegisterExtension
-    final LocalCluster cluster = LocalCluster.ofNodes(2);
+    final LocalCluster cluster = LocalCluster.ofNodes(2).withConfig(NOT_KEEPING);
 
     @TempDir
     Path directory;
@@ -93,20 +97,6 @@ final class WholeBackupTest {
     }
 
     @Test
-    void shouldHaveAMapThatTheApplicationOpensNoMore() throws IOException {
-        write("orders");
-        write("open invoices");
-        cluster.stop(1).stop(2);
-        start();
-        write("orders");
-        serve();
-
-        assertThat(DataCommandTest.run(0, backUp))
-                .contains("totemic.map/open invoices")
-                .doesNotContain("partial");
-    }
-
-    @Test
     void shouldLeaveOutAStateMachineThatNoNodeRunsAndSaySo() throws IOException {
         write("orders");
         for (final int node : List.of(1, 2)) {
@@ -122,8 +112,6 @@ final class WholeBackupTest {
 
     @Test
     void shouldNameWhatItLacksAndKeepTheEarlierFile() throws IOException {
-        cluster.stop(1).stop(2).withConfig(ConfigFactory.parseString("totemic.replicas.keep = off"));
-        start();
         write("orders");
         write("open invoices");
         serve();

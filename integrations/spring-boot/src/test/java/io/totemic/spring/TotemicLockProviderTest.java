@@ -8,6 +8,8 @@ import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LockLostException;
 import io.totemic.protocol.QuorumVerdict;
@@ -31,8 +33,11 @@ final class TotemicLockProviderTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
 
+    /** So that a test can delay the map by not opening it on one node. */
+    private static final Config NOT_KEEPING = ConfigFactory.parseString("totemic.replicas.keep = off");
+
     @RegisterExtension
-    final LocalCluster cluster = LocalCluster.ofNodes(3);
+    final LocalCluster cluster = LocalCluster.ofNodes(3).withConfig(NOT_KEEPING);
 
     private List<TotemicLockProvider> providers;
 

@@ -20,6 +20,7 @@ import io.totemic.protocol.QuorumLease;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.HostedSessions;
+import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.StateTypes;
 import io.totemic.spi.Visit;
@@ -348,7 +349,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && SessionId.parse(close.session()).isPresent()) {
             refuseNewWork(question);
         } else if (needsIdentity(call)) {
-            question.refuse(Reason.NOT_READY, "the nodes have not yet agreed on the identity of their cluster");
+            question.refuse(Reason.NOT_READY, "the keeper has just joined its cluster");
         } else if (sessionOf(call) != null && !isAdmittedBySession(question)) {
             question.answer(endOf(sessions.find(sessionOf(call)), question.rights()));
         } else if (call instanceof Call.ToState write
@@ -367,12 +368,14 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         }
     }
 
-    /** A client that was told no identity would not notice that the cluster has been replaced. */
+    /** The lease may come a moment before the identity, without which a client would not notice a restore. */
     private boolean needsIdentity(final Call call) {
+        final Keeping keeper = NodeServices.of(node).registry().keeping();
         return (call instanceof Call.OpenSession || call instanceof Call.ResumeSession)
-                && NodeServices.of(node).registry().keeping().isClusterPending()
+                && keeper.host() == Keeping.Host.DAEMON
+                && !keeper.hasHadQuorum()
                 && isServing()
-                && canSessionsLast();
+                && !isAlone();
     }
 
     private static boolean seeksAdmission(final Call call) {

@@ -86,7 +86,6 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
     private boolean isReading = true;
 
     private boolean isLookDue;
-    private boolean hasHadQuorum;
 
     static Behavior<Command> create(final TotemicNode node, final Desk desk) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new KeeperActor(context, timers, node, desk)));
@@ -161,10 +160,11 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     /** The default table waits for the takeover delay when it begins, which should be over before a client comes. */
     private Behavior<Command> onVerdict(final VerdictReceived received) {
-        keeping.onRoster(received.status.roster());
-        if (isDaemon && received.status.verdict().isQuorate() && !hasHadQuorum) {
-            hasHadQuorum = true;
-            StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));
+        if (received.status.verdict().isQuorate()) {
+            if (isDaemon && !keeping.hasHadQuorum()) {
+                StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));
+            }
+            keeping.onQuorum(received.status.roster().cluster());
         }
         return look();
     }

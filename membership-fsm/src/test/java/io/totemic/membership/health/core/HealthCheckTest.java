@@ -240,6 +240,24 @@ class HealthCheckTest {
         assertThat(keptOutByOne()).isEqualTo(NodeSet.EMPTY);
     }
 
+    /** Node 5 may only be the first to notice that node 1 loses frames on all its paths. */
+    @ParameterizedTest
+    @CsvSource({"false, -", "true, 5"})
+    void shouldNotBlameTheFirstMemberThatNoticesLoss(final boolean isMutual, final String suspected) {
+        final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
+        ALL.forEach(node -> reports.put(node, new TreeMap<>()));
+        reports.get(NodeId.of(5)).put(NodeId.of(1), Symptom.LOSSY);
+        if (isMutual) {
+            reports.get(NodeId.of(1)).put(NodeId.of(5), Symptom.LOSSY);
+        }
+        members = nodes("12345");
+
+        final Evidence evidence = new Evidence(
+                NodeId.of(2), outline(NodeId.of(2)), reports, new TreeMap<>(), new TreeMap<>(), (one, other) -> false);
+
+        assertThat(NodeSet.copyOf(evidence.suspected().keySet())).isEqualTo(nodes(suspected));
+    }
+
     @ParameterizedTest
     @CsvSource({"LOSSY, false, -", "LOSSY, true, 5", "TOKENS_LOST, false, 5"})
     void shouldNotTurnAwayAJoiningNodeForNoticingTheLossOfAMember(

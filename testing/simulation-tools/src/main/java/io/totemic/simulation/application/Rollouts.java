@@ -73,7 +73,7 @@ final class Rollouts implements Episode {
     public void play(final Cast given) {
         cast = given;
         stage = given.stage();
-        mayBeOld = stage.isDrawn(3);
+        mayBeOld = Math.floorMod(stage.cluster().seed(), 3) == 0;
         if (mayBeOld || !cast.application().areAllKeeping()) {
             stage.findings().count(mayBeOld ? "rollouts with nodes of 0.5" : "rollouts after opting in");
             deploy(List.of(), hosts(), mayBeOld ? hosts() : NodeSet.EMPTY);

@@ -130,6 +130,7 @@ final class ApplicationHistoryTest {
         assertHolds(4, 339073246653L);
     }
 
+    /** In seed 4, three followers began a map whose opener had gone, then gave it up, and it counted as lost. */
     @Test
     void shouldGoThroughReleasesAndRollbacks() {
         final Set<String> seen = new HashSet<>();

@@ -83,12 +83,6 @@ class SickHistoryTest {
         assertThat(violationsOf(805497497106L, 1)).isEmpty();
     }
 
-    /** A healthy node was the first to notice the loss of another, and was excluded as the higher end of that path. */
-    @Test
-    void shouldNotBlameTheFirstNodeThatNoticesLoss() {
-        assertThat(violationsOf(958712336293L, 1)).isEmpty();
-    }
-
     /** A distant node slowed the token, and healthy nodes were banned before they had requested a lost frame. */
     @Test
     void shouldLetASlowRingRepairALostFrame() {

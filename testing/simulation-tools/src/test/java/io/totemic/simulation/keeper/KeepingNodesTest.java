@@ -187,7 +187,7 @@ final class KeepingNodesTest {
         assertThat(areAllReady(cluster)).isTrue();
     }
 
-    @SimulatedTest(seeds = 2)
+    @SimulatedTest(seeds = 6)
     void shouldLeaveAMapThatMayBeLostToItsApplications(final SimulatedCluster cluster) {
         start(cluster);
         final ReplicatedMap<String, String> cache = open(cluster, 1, IN_MEMORY.withNewLife(NewLife.WHEN_QUORATE));

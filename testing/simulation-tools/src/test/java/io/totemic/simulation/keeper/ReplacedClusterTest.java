@@ -36,7 +36,7 @@ final class ReplacedClusterTest {
         return cluster.keepOn(1, 2, 3).start().awaitOneRing().client(1, 2, 3).totemic();
     }
 
-    @SimulatedTest(seeds = 4)
+    @SimulatedTest(seeds = 8)
     void shouldCreateItsStatesAgainWithTheirListenersAndLimits(final SimulatedCluster cluster) {
         final TotemicClient client = start(cluster);
         final List<String> heard = new ArrayList<>();

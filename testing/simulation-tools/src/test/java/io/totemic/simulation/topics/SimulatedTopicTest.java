@@ -10,6 +10,7 @@ import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
+import io.totemic.spi.StateTypes;
 import io.totemic.topic.From;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.Topic;
@@ -202,7 +203,7 @@ final class SimulatedTopicTest {
 
         assertThat(told).containsOnly(List.of("a", "end"));
         assertThat(refusalOf(two.publish("", ""))).contains("REFUSED", "destroyed");
-        assertThat(cluster.totemic(3).replicas().status()).isEmpty();
+        assertThat(cluster.totemic(3).replicas().status()).allMatch(status -> StateTypes.isDefault(status.group()));
         one = open(1, DURABLE);
         publish(open(2, DURABLE), "b");
         assertThat(read(one, From.after(old))).containsExactly("gap", "b");

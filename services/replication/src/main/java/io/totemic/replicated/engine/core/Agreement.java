@@ -172,6 +172,14 @@ final class Agreement {
         return !hasApplication;
     }
 
+    /** Whether nobody has ever had the state, and its members only follow each other. A daemon would offer its disk. */
+    boolean isOrphan() {
+        return hasOnlyKeepers()
+                && isUntouched()
+                && !isDurable()
+                && !StatePolicy.of(newLife).mayBeLost();
+    }
+
     /** Whether an application lets this state begin anew as soon as there is quorum. */
     boolean isDisposable() {
         return told.values().stream().anyMatch(tell -> !tell.isKeeper() && tell.newLife() == NewLife.WHEN_QUORATE);
@@ -329,6 +337,9 @@ final class Agreement {
         }
         if (!isNewLife() || isAskedToBegin || isKnownToBeNew()) {
             return true;
+        }
+        if (isOrphan()) {
+            return false;
         }
         return switch (newLife) {
             case WHEN_TOLD -> isEverybody() && !isLost();

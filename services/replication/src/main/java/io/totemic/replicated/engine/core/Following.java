@@ -66,7 +66,7 @@ public final class Following {
     }
 
     private static Verdict verdictOnStateInMemory(final Agreement agreement) {
-        if (agreement.hasOnlyKeepers() && agreement.isUntouched()) {
+        if (agreement.isOrphan()) {
             return Verdict.ORPHANED;
         }
         return agreement.isDisposable() ? Verdict.DISPOSABLE : Verdict.NEEDED;

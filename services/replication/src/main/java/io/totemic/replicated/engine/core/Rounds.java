@@ -135,7 +135,8 @@ public final class Rounds {
                 || durability.isOnDisks()
                 || (phase == Phase.IDLE && settings.policy().mayBeLost());
         final boolean haveOthersAll = isServed() && !catchUp.isTransferring() && !ring.isTransitional();
-        return hasNothing || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
+        final boolean isUnneeded = following.verdict() != Following.Verdict.NEEDED;
+        return hasNothing || isUnneeded || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
     }
 
     /** Whether the state is durable, and a node of the ring would answer commands without waiting for the disks. */
