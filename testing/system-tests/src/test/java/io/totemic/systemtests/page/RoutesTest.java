@@ -101,7 +101,7 @@ final class RoutesTest {
 
     /** A daemon has no replicated state, and the calls name none. */
     private static int expectedStatus(final String call, final boolean hasMap) {
-        if (call.matches(".*/cluster/(entries|recovery|end-session|topic-events|[a-z-]*job).*")) {
+        if (call.matches(".*/cluster/(entries|recovery|end-session|topic-events|purge-queue|[a-z-]*job).*")) {
             return 400;
         }
         if (call.contains("/client/")) {
