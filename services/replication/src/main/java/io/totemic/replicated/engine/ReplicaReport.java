@@ -242,7 +242,7 @@ final class ReplicaReport {
     }
 
     void onDestroyed() {
-        REPLICA.warn("{}: destroyed, its state is erased", group);
+        REPLICA.warn("{}: destroyed, its state is erased, and its consumers and listeners on this node end", group);
     }
 
     /** What a client is told. */

@@ -260,7 +260,9 @@ public final class Replica {
                         .nodes()
                         .plus(ring.configuration().nodes()));
         if (!absent.isEmpty()) {
-            return Optional.of("it must be open on all nodes, so that none brings it back, and is not on " + absent);
+            final NodeSet down = absent.minus(ring.configuration().nodes());
+            return Optional.of("it must be open on all nodes, so that none brings it back, and is not on " + absent
+                    + (down.isEmpty() ? "" : ". Start the nodes that are down: " + down));
         }
         outbox.add(new ReplicaMessage.Destroy(rounds.agreement().round()));
         send(out);
