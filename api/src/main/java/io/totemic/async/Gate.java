@@ -56,6 +56,15 @@ public final class Gate {
         return over.copy();
     }
 
+    synchronized boolean isOpen() {
+        return !isClosed;
+    }
+
+    /** Completes when this is closed, and no call is under way. */
+    CompletionStage<Void> whenOver() {
+        return over;
+    }
+
     /** Whether no call is under way, and none will begin because this or the source of the calls is closed. */
     public synchronized boolean isOver(final boolean isSourceClosed) {
         return calls == 0 && (isClosed || isSourceClosed);

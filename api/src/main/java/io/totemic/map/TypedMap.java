@@ -9,6 +9,7 @@ import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.async.SharedHandle;
 import io.totemic.lock.FencedLock;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
@@ -34,9 +35,11 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     private final MapStore<K, V> store;
     private final Activities activities;
     private final FailedWrites failures;
+    private final SharedHandle sharing;
 
     public TypedMap(final String name, final MapStore<K, V> store, final Activities activities) {
         failures = new FailedWrites(MapStore.KIND.noun(), name);
+        sharing = new SharedHandle(MapStore.KIND.noun(), name, activities);
         this.store = store;
         this.activities = activities;
     }
@@ -191,7 +194,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     }
 
     private Subscription listen(final Function<Gate, Subscription> start) {
-        final Gate gate = new Gate();
+        final Gate gate = sharing.newGate();
         return new GatedSubscription(gate, start.apply(gate))
                 .listedIn(activities, Activities.Kind.LISTENER, store::isClosed);
     }
@@ -232,6 +235,12 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public void close() {
+        sharing.onClosing();
         store.close();
+    }
+
+    @InternalApi
+    public SharedHandle sharing() {
+        return sharing;
     }
 }

@@ -10,6 +10,7 @@ import io.totemic.async.Activities;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
 import io.totemic.async.Hindrance;
+import io.totemic.async.SharedHandle;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
@@ -44,6 +45,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     private final Executor handlers;
     private final Activities activities;
     private final FailedWrites failures;
+    private final SharedHandle sharing;
 
     /** {@code handlers} has a thread for each task, so that blocking handlers hold up no callbacks. */
     public TypedQueue(
@@ -60,6 +62,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         this.handlers = handlers;
         this.activities = activities;
         failures = new FailedWrites(QueueStore.KIND.noun(), name);
+        sharing = new SharedHandle(QueueStore.KIND.noun(), name, activities);
     }
 
     @Override
@@ -316,7 +319,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         if (isClosed()) {
             throw new IllegalStateException("queue " + name + " is closed: open it again");
         }
-        final Gate gate = new Gate();
+        final Gate gate = sharing.newGate();
         final var source = new JobRunner.Source<>(name, store, codec, callbacks, activities);
         final Subscription consumer = store.consume(slots, terms, new JobRunner<>(source, threads, gate, work)::accept);
         return new GatedSubscription(gate, consumer).listedIn(activities, Activities.Kind.CONSUMER, store::isClosed);
@@ -345,6 +348,12 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public void close() {
+        sharing.onClosing();
         store.close();
+    }
+
+    @InternalApi
+    public SharedHandle sharing() {
+        return sharing;
     }
 }

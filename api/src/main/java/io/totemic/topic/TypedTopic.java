@@ -10,6 +10,7 @@ import io.totemic.async.Activities;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
 import io.totemic.async.Hindrance;
+import io.totemic.async.SharedHandle;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
 import io.totemic.map.Refusals;
@@ -32,6 +33,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     private final Cursors cursors;
     private final Activities activities;
     private final FailedWrites failures;
+    private final SharedHandle sharing;
 
     public TypedTopic(
             final String name, final TopicStore store, final PayloadCodec<T> codec, final Activities activities) {
@@ -40,6 +42,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         this.codec = codec;
         this.activities = activities;
         failures = new FailedWrites(TopicStore.KIND.noun(), name);
+        sharing = new SharedHandle(TopicStore.KIND.noun(), name, activities);
         cursors = new Cursors(store);
     }
 
@@ -71,7 +74,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public Subscription subscribe(final From from, final String prefix, final TopicListener<? super T> listener) {
-        final Gate gate = new Gate();
+        final Gate gate = sharing.newGate();
         final Listening<T> subscriber = new Listening<>(name, gate, Objects.requireNonNull(listener, "listener"));
         final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
         return new GatedSubscription(gate, cursor::cancel)
@@ -141,6 +144,12 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public void close() {
+        sharing.onClosing();
         store.close();
+    }
+
+    @InternalApi
+    public SharedHandle sharing() {
+        return sharing;
     }
 }

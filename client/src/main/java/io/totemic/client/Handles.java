@@ -5,7 +5,11 @@
 package io.totemic.client;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.SharedHandle;
+import io.totemic.map.TypedMap;
+import io.totemic.queue.TypedQueue;
 import io.totemic.replicated.StateKind;
+import io.totemic.topic.TypedTopic;
 import java.lang.invoke.MethodType;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +43,15 @@ public final class Handles {
             throw new IllegalArgumentException(
                     kind.noun() + " " + name + " is open with " + open.types + ", not " + types);
         }
+        sharingOf(open.typed).onGivenOut();
         return (S) open.typed;
+    }
+
+    private static SharedHandle sharingOf(final Object typed) {
+        if (typed instanceof TypedMap<?, ?> map) {
+            return map.sharing();
+        }
+        return typed instanceof TypedQueue<?> queue ? queue.sharing() : ((TypedTopic<?>) typed).sharing();
     }
 
     /** Kotlin's {@code Long::class.java} is the primitive type, which has the same codec as its wrapper. */

@@ -295,6 +295,24 @@ final class DeclaredTest {
     }
 
     @Test
+    void shouldWarnWhenAClosedHandleEndsAConsumerThatOtherCodeHasAdded() {
+        final Coordinator totemic =
+                applications.start("shop", "alone=true", Logged.class).getBean(Coordinator.class);
+        try (WorkQueue<String> own = totemic.queue("own", String.class)) {
+            own.consume(1, job -> {});
+        }
+        totemic.queue("shared", String.class).consume(1, job -> {});
+
+        totemic.queue("shared", String.class).close();
+
+        assertThat(Logged.stop())
+                .filteredOn(line -> line.startsWith("Closing"))
+                .singleElement()
+                .asString()
+                .contains("queue shared has ended its consumers");
+    }
+
+    @Test
     void shouldApplyTheRulesOfAQueueWithASlashAndShowTheBracketsForADot() {
         applications.start("shop", "alone=true queues.billing/mails.slots=4", Logged.class, Particular.class);
         assertThat(Logged.stop())
