@@ -43,6 +43,7 @@ public final class Keeping {
     public static final class Note {
         private final Runnable wake;
         private final CompletableFuture<Void> adopted = new CompletableFuture<>();
+        private final CompletableFuture<Void> asked = new CompletableFuture<>();
         private volatile boolean isUsed;
         private volatile boolean isNew;
         private volatile boolean hasNoLocks;
@@ -58,6 +59,19 @@ public final class Keeping {
         /** A command was applied, or a client has asked for the state. */
         public void onUse() {
             isUsed = true;
+        }
+
+        /** A client wants the state, or it is on the disk, so the keeper does not merely follow other nodes. */
+        public void onAsked() {
+            asked.complete(null);
+        }
+
+        public CompletionStage<Void> whenAsked() {
+            return asked;
+        }
+
+        public boolean isAsked() {
+            return asked.isDone();
         }
 
         /** Updates the two cases in which nothing would be lost if all replicas ended. */

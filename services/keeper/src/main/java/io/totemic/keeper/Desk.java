@@ -45,8 +45,9 @@ final class Desk {
             return Optional.of(ServiceEnd.NODE_ENDED.explanation());
         }
         final Kept kept = open.get(group);
-        if (kept != null && !kept.state().isClosed()) {
+        if (kept != null && !kept.state().isClosed() && !kept.note().isUnneeded()) {
             kept.note().onUse();
+            kept.note().onAsked();
             return Optional.empty();
         }
         final Optional<String> refusal = refusalOf(group);
@@ -98,7 +99,9 @@ final class Desk {
 
     synchronized void onOpened(final String group, final Kept kept) {
         open.put(group, kept);
-        requests.remove(group);
+        if (requests.remove(group)) {
+            kept.note().onAsked();
+        }
     }
 
     synchronized Kept remove(final String group) {

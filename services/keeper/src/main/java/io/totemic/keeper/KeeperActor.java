@@ -287,6 +287,9 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         final ActorRef<Command> self = getContext().getSelf();
         final StateType type = StateTypes.ofKept(group).orElseThrow();
         final Keeping.Note note = keeping.add(group, () -> self.tell(new Look()));
+        if (holdings.isAsked(group)) {
+            note.onAsked();
+        }
         try {
             return new Kept(type.keep(node, type.kind().nameOf(group)), note);
         } catch (final RuntimeException refused) {

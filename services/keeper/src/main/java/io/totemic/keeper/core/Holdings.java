@@ -59,6 +59,11 @@ public final class Holdings {
         }
     }
 
+    /** Whether this state is to be opened for another reason than that other nodes have it open. */
+    public boolean isAsked(final String group) {
+        return asked.contains(group);
+    }
+
     public void onOpened(final String group, final long nowNs) {
         if (asked.remove(group)) {
             followed.remove(group);

@@ -36,6 +36,11 @@ final class KeeperLine {
         keeping = resources.services().registry().keeping();
         if (isKept && keeping.host() == Keeping.Host.APPLICATION) {
             core.onSpare();
+        } else if (isKept
+                && resources.turn() != null
+                && !resources.kept().orElseThrow().isAsked()) {
+            core.onUnasked();
+            resources.kept().orElseThrow().whenAsked().thenRun(() -> self.tell(new ReplicaSignal.Asked<>()));
         }
         if (isKept) {
             resources.kept().orElseThrow().whenAdopted().thenRun(() -> self.tell(new ReplicaSignal.Adopted<>()));

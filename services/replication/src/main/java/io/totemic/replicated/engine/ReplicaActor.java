@@ -354,6 +354,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             updateShare();
         } else if (message instanceof ReplicaSignal.Adopted<S, C, R>) {
             onAdopted();
+        } else if (message instanceof ReplicaSignal.Asked<S, C, R>) {
+            core.onAsked(effects);
         } else if (message instanceof ReplicaSignal.OpenersOverdue<S, C, R>) {
             openers.onOverdue();
             report.updateReadiness();

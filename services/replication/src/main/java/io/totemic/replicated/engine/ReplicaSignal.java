@@ -107,6 +107,9 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
     /** The application goes on with this replica of its keeper. */
     record Adopted<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
+    /** A client wants the state that its daemon had only followed. */
+    record Asked<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
     record OpenersOverdue<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record NodeEnded<S, C, R>() implements ReplicaSignal<S, C, R> {}

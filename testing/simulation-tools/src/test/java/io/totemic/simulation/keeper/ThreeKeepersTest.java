@@ -47,6 +47,30 @@ final class ThreeKeepersTest {
         assertThat(kept.replica(1).hasOnlyKeepers()).isTrue();
     }
 
+    /**
+     * The member stands for a replica that is still erasing a destroyed map. In the rollouts of seed 771977727811, a
+     * restarted node followed such a replica, and an empty map came back.
+     */
+    @SimulatedTest(seeds = 4)
+    void shouldCreateAMapThatTheyFollowOnlyIfAClientAsksForIt(final SimulatedCluster cluster) {
+        final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
+        final var member = cluster.await(cluster.totemic(1).joinBytes(MAP, events -> {}, Runnable::run, 0), SOON);
+        cluster.runFor(SOON);
+        assertThat(kept.replica(2).status().isServing()).isFalse();
+        final boolean isAsked = cluster.seed() % 2 == 0;
+        if (isAsked) {
+            kept.keeper(2).keep(MAP);
+        }
+
+        member.leave();
+        cluster.runFor(A_WHILE);
+
+        for (final int node : List.of(1, 2, 3)) {
+            assertThat(kept.replicas(node)).hasSize(isAsked ? 1 : 0);
+            assertThat(kept.files(node)).hasSize(isAsked ? 1 : 0);
+        }
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldBeginAnElectionButNoMapWhileOneIsDown(final SimulatedCluster cluster) {
         final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);

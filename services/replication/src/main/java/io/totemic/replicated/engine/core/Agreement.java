@@ -172,7 +172,7 @@ final class Agreement {
         return !hasApplication;
     }
 
-    /** Whether nobody has ever had the state, and its members only follow each other. A daemon would offer its disk. */
+    /** Whether nobody has ever had the state, and its members only follow each other, so that none offers a disk. */
     boolean isOrphan() {
         return hasOnlyKeepers()
                 && isUntouched()

@@ -13,7 +13,7 @@ import io.totemic.protocol.Capability;
  */
 public final class Following {
 
-    /** What a replica that is kept beside an application has concluded from the last round. */
+    /** What a replica that only follows other nodes has concluded from the last round. */
     public enum Verdict {
         NEEDED,
         /** Nobody has ever had the state, and whoever has opened it is gone. */
@@ -25,6 +25,10 @@ public final class Following {
     private final ReplicaSettings settings;
     private boolean isKeeper;
     private boolean isSpare;
+
+    /** Nobody on this node wants the state, so this replica never decides that a new state is durable. */
+    private boolean isUnasked;
+
     private boolean isDiskWanted;
     private boolean hasSeenRound;
     private boolean hasLeasedReads;
@@ -36,15 +40,29 @@ public final class Following {
         isKeeper = settings.isKeeper();
     }
 
-    /** The keeper runs beside an application. It has no clients, so it never decides that a new state is durable. */
+    /** The keeper runs beside an application. It has no clients that could ask for the state. */
     void onSpare() {
         isSpare = true;
+        isUnasked = true;
+    }
+
+    void onUnasked() {
+        isUnasked = true;
+    }
+
+    /** Returns whether this replica has been withholding its disk. */
+    boolean onAsked() {
+        final boolean wasWithholding = isUnasked && !isDiskWanted;
+        isUnasked = false;
+        verdict = Verdict.NEEDED;
+        return wasWithholding;
     }
 
     /** The application on this node goes on with this replica, and wants the state durable. */
     void onAdopted() {
         isKeeper = false;
         isSpare = false;
+        isUnasked = false;
         verdict = Verdict.NEEDED;
     }
 
@@ -57,7 +75,7 @@ public final class Following {
         hasSeenRound = true;
         hasLeasedReads = settings.isKeeper() && agreement.hasLeasedReads();
         hasOnlyKeepers = agreement.hasOnlyKeepers();
-        if (!isSpare || isDiskWanted) {
+        if (!isUnasked || isDiskWanted) {
             return false;
         }
         isDiskWanted = agreement.isDurable();
@@ -65,11 +83,11 @@ public final class Following {
         return isDiskWanted && !agreement.isEnough();
     }
 
-    private static Verdict verdictOnStateInMemory(final Agreement agreement) {
+    private Verdict verdictOnStateInMemory(final Agreement agreement) {
         if (agreement.isOrphan()) {
             return Verdict.ORPHANED;
         }
-        return agreement.isDisposable() ? Verdict.DISPOSABLE : Verdict.NEEDED;
+        return isSpare && agreement.isDisposable() ? Verdict.DISPOSABLE : Verdict.NEEDED;
     }
 
     Verdict verdict() {
@@ -88,7 +106,7 @@ public final class Following {
     /** An older build, and a round without an application, would take a disk for the wish to make the state durable. */
     Provenance reported(final Provenance own, final Version version, final CurrentRing ring) {
         final boolean wouldMislead =
-                (isKeeper && !ring.has(Capability.KEEPERS)) || (isSpare && !isDiskWanted && !version.isKnown());
+                (isKeeper && !ring.has(Capability.KEEPERS)) || (isUnasked && !isDiskWanted && !version.isKnown());
         return wouldMislead && !own.isDurable() ? own.withoutDisk() : own;
     }
 }

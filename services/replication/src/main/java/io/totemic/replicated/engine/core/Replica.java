@@ -139,13 +139,24 @@ public final class Replica {
         rounds.following().onSpare();
     }
 
+    /** Says that the daemon of this replica only follows other nodes. Called before the first event. */
+    public void onUnasked() {
+        rounds.following().onUnasked();
+    }
+
+    /** A client of this daemon wants the state, which is therefore durable if it is new. */
+    public void onAsked(final Effects<ReplicaEffect> out) {
+        rounds.onAsked();
+        send(out);
+    }
+
     /** The application on this node goes on with the replica of its keeper, and wants the state durable. */
     public void onAdopted(final Effects<ReplicaEffect> out) {
         rounds.onAdopted();
         send(out);
     }
 
-    /** Whether this replica is a spare that should be closed. */
+    /** Whether this replica only follows other nodes, and should be closed. */
     public Following.Verdict verdict() {
         return rounds.following().verdict();
     }

@@ -297,6 +297,12 @@ public final class Rounds {
         }
     }
 
+    void onAsked() {
+        if (following.onAsked() && !phase.hasChosen()) {
+            openAgain();
+        }
+    }
+
     /** Opens a round because this replica would report otherwise than in the current one. */
     private void openAgain() {
         if (agreement != null && takesPart() && !ring.isTransitional()) {
