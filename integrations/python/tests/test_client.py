@@ -123,8 +123,8 @@ class ClientTest(KeeperTest):
 
     def test_a_destroyed_map_comes_back_only_in_another_cluster(self) -> None:
         books = self.client.map(self.name)
-        books["tea"] = 1
-        self.other.map(self.name).destroy()
+        books.put("tea", 1)
+        self.other._attachment.ask("destroy", {"map": self.name}, books._deadline())
         with self.assertRaises(totemic.NotDoneError):
             books.get("tea")
 
@@ -138,8 +138,8 @@ class ClientTest(KeeperTest):
             self.until(lambda: self.client._attachment.place is None)
             self.relay.is_cut = False
             self.until(lambda: any("now cluster another" in line for line in logged.output))
-        books["tea"] = 2
-        self.assertEqual(books["tea"], 2)
+        books.put("tea", 2)
+        self.assertEqual(books.get("tea"), 2)
 
     def test_conditions(self) -> None:
         entries = self.client.map(self.name)
