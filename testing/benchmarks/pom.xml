@@ -24,6 +24,18 @@
 
   <dependencies>
     <!-- Apache-2.0 -->
+    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.3.8</version></dependency>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.7.1</version></dependency>
+    <dependency>
+      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.2</version>
+      <exclusions>
+        <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
+        <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- A server of ZooKeeper needs these two, which its POM leaves to the user. -->
+    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.4</version></dependency>
     <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.6</version></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId></dependency>
@@ -62,12 +74,12 @@
             </configuration>
           </execution>
           <execution>
-            <id>jetcd</id>
+            <id>peers</id>
             <phase>package</phase>
             <goals><goal>copy-dependencies</goal></goals>
             <configuration>
               <includeScope>runtime</includeScope>
-              <includeGroupIds>io.etcd,io.grpc,io.netty,io.vertx,io.perfmark,com.google,dev.failsafe</includeGroupIds>
+              <includeGroupIds>io.etcd,io.grpc,io.netty,io.vertx,io.perfmark,com.google,dev.failsafe,com.hazelcast,org.apache.curator,org.apache.zookeeper,io.dropwizard,org.xerial,commons-io</includeGroupIds>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>

@@ -12,6 +12,7 @@ import io.totemic.benchmarks.compare.CompareManyCommand;
 import io.totemic.benchmarks.compare.LatencyCommand;
 import io.totemic.benchmarks.compare.member.JGroupsMemberCommand;
 import io.totemic.benchmarks.compare.member.TotemicMemberCommand;
+import io.totemic.benchmarks.everyday.EverydayCommand;
 import io.totemic.benchmarks.maps.CompareMapsCommand;
 import io.totemic.benchmarks.maps.MapRestartCommand;
 import io.totemic.benchmarks.maps.RaftMapCommand;
@@ -51,6 +52,7 @@ public final class Bench implements CommandProvider {
                         new CompareCongestionCommand(),
                         new CompareManyCommand(),
                         new CompareMapsCommand(),
+                        new EverydayCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),
                         new FormationCommand(),

@@ -34,6 +34,17 @@ public record Turns(int rounds, double seconds, double warmUpS, Report report) {
     /** Compares the first side with each of the others. If there are none, it takes its turns alone. */
     public <R> Samples<R> take(final String title, final List<Side<R>> sides) throws InterruptedException {
         warmUp(title, sides);
+        return takeCounted(sides);
+    }
+
+    /** The same for sides whose JVMs are warm already. */
+    public <R> Samples<R> takeWarm(final String title, final List<Side<R>> sides) throws InterruptedException {
+        takeUncounted(sides);
+        report.say("%s: %d rounds begin", title, rounds);
+        return takeCounted(sides);
+    }
+
+    private <R> Samples<R> takeCounted(final List<Side<R>> sides) throws InterruptedException {
         final List<WatchedSide<R>> watched =
                 sides.stream().map(WatchedSide::new).toList();
         final List<R> ours = new ArrayList<>();

@@ -1,0 +1,62 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.everyday;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.JoinConfig;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.cp.CPSubsystem;
+import com.hazelcast.cp.IAtomicLong;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+
+/** A member of Hazelcast's free CP Subsystem, which neither stores nor encrypts. Each entry is an atomic long. */
+final class HazelcastStore implements Store {
+    private final CPSubsystem subsystem;
+    private final Map<String, IAtomicLong> entries = new ConcurrentHashMap<>();
+    private final Map<String, Lock> locks = new ConcurrentHashMap<>();
+
+    HazelcastStore(final Site site) {
+        final Config config = new Config().setProperty("hazelcast.phone.home.enabled", "false");
+        config.getCPSubsystemConfig().setCPMemberCount(site.addresses().size());
+        config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(site.address());
+        final JoinConfig join = config.getNetworkConfig().getJoin();
+        join.getAutoDetectionConfig().setEnabled(false);
+        join.getMulticastConfig().setEnabled(false);
+        join.getTcpIpConfig().setEnabled(true).setMembers(site.addresses());
+        subsystem = Hazelcast.newHazelcastInstance(config).getCPSubsystem();
+    }
+
+    private IAtomicLong entry(final int map, final String key) {
+        return entries.computeIfAbsent(map + "/" + key, subsystem::getAtomicLong);
+    }
+
+    @Override
+    public void underLock(final String key, final Guarded work) throws Exception {
+        final Lock lock = locks.computeIfAbsent(key, subsystem::getLock);
+        lock.lock();
+        try {
+            work.run();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public void put(final int map, final String key, final long value) {
+        entry(map, key).getAndSet(value);
+    }
+
+    @Override
+    public long get(final String key) {
+        return entry(0, key).get();
+    }
+
+    @Override
+    public void increment(final String key) {
+        entry(0, key).incrementAndGet();
+    }
+}

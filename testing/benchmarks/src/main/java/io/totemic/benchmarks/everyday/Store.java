@@ -1,0 +1,42 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.benchmarks.everyday;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** One node of a system, as the threads of its application use it. Each call blocks until it is confirmed. */
+interface Store {
+    int MAPS = 48;
+
+    /** What a thread does under a lock. */
+    @FunctionalInterface
+    interface Guarded {
+        void run() throws Exception;
+    }
+
+    /** Where a node runs. {@code node} counts from 1, and {@code directory} is common to all nodes. */
+    record Site(int node, List<String> addresses, Path directory) {
+        String address() {
+            return addresses.get(node - 1);
+        }
+
+        Path stateDirectory() throws IOException {
+            return Files.createDirectories(directory.resolve("state-" + node));
+        }
+    }
+
+    void underLock(String key, Guarded work) throws Exception;
+
+    void put(int map, String key, long value) throws Exception;
+
+    /** A linearizable read of the first map. */
+    long get(String key) throws Exception;
+
+    /** Adds one to an entry of the first map. */
+    void increment(String key) throws Exception;
+}
