@@ -5,6 +5,7 @@
 package io.totemic.async;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
@@ -34,6 +35,12 @@ public record LockScope(List<Holding> holdings) {
     public interface Holding {
         /** Must not depend on an actor or a thread that may be blocked. */
         Standing standing();
+    }
+
+    /** Of one write that stands for writes with these scopes. */
+    public static LockScope ofAll(final Stream<LockScope> scopes) {
+        return new LockScope(
+                scopes.flatMap(scope -> scope.holdings.stream()).distinct().toList());
     }
 
     /** Whether a write of this scope may be sent now. */

@@ -24,7 +24,16 @@ public final class PendingWrite {
     private final boolean isOfCaller;
     private final AtomicBoolean hasEnded = new AtomicBoolean();
 
+    /** The writes that this one stands for; usually none. */
+    private final List<PendingWrite> parts;
+
     private PendingWrite(final LockScope scope, final WriteGroup group, final boolean isOfCaller) {
+        this(scope, group, isOfCaller, List.of());
+    }
+
+    private PendingWrite(
+            final LockScope scope, final WriteGroup group, final boolean isOfCaller, final List<PendingWrite> parts) {
+        this.parts = parts;
         this.scope = scope;
         this.group = group;
         this.isOfCaller = isOfCaller;
@@ -32,6 +41,13 @@ public final class PendingWrite {
 
     static PendingWrite in(final WriteGroup group) {
         return new PendingWrite(group.scope, group, true);
+    }
+
+    /** One write that stands for all of these. */
+    public static PendingWrite ofAll(final List<PendingWrite> writes) {
+        return writes.size() == 1
+                ? writes.get(0)
+                : new PendingWrite(LockScope.ofAll(writes.stream().map(PendingWrite::scope)), null, false, writes);
     }
 
     /** Takes the place of this write. */
@@ -47,11 +63,15 @@ public final class PendingWrite {
 
     /** A request for this write, which may be under way after its caller has given up, and so ends by itself. */
     public PendingWrite request() {
+        if (!parts.isEmpty()) {
+            return ofAll(parts.stream().map(PendingWrite::request).toList());
+        }
         return group == null ? this : new PendingWrite(scope, group.join() ? group : null, false);
     }
 
     /** The write is made, or never will be. Further calls do nothing. */
     public void end() {
+        parts.forEach(PendingWrite::end);
         if (group != null && !hasEnded.getAndSet(true)) {
             if (isOfCaller) {
                 group.onCallerGone();

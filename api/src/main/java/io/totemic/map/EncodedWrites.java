@@ -6,7 +6,9 @@ package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.LockScope;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
 import io.totemic.map.data.Fence;
 import java.util.List;
 
@@ -20,6 +22,7 @@ import java.util.List;
  * @param session the session of the client that writes; 0 for the node itself
  * @param fence null unless the call carries a fencing token
  * @param scope the locks that the node held at the call
+ * @param spareRevisions so many revisions directly before that of the write go to no other write
  */
 @InternalApi
 public record EncodedWrites(
@@ -29,7 +32,8 @@ public record EncodedWrites(
         boolean hasChosenVersions,
         long session,
         Fence fence,
-        LockScope scope) {
+        LockScope scope,
+        int spareRevisions) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
 
@@ -40,7 +44,7 @@ public record EncodedWrites(
             final boolean wantsFormer,
             final boolean hasChosenVersions,
             final long session) {
-        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE);
+        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE, 0);
     }
 
     EncodedWrites(
@@ -56,18 +60,28 @@ public record EncodedWrites(
     }
 
     EncodedWrites wantingFormer() {
-        return new EncodedWrites(changes, keys, true, hasChosenVersions, session, fence, scope);
+        return new EncodedWrites(changes, keys, true, hasChosenVersions, session, fence, scope, spareRevisions);
     }
 
     /** The same changes with this fence, or without one if that is null. */
     public EncodedWrites fencedBy(final Fence other) {
-        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, other, scope);
+        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, other, scope, spareRevisions);
     }
 
     public EncodedWrites under(final LockScope locks) {
         return locks.holdings().isEmpty()
                 ? this
-                : new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, fence, locks);
+                : new EncodedWrites(
+                        changes, keys, wantsFormer, hasChosenVersions, session, fence, locks, spareRevisions);
+    }
+
+    public EncodedWrites sparing(final int revisions) {
+        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, revisions);
+    }
+
+    /** A write that changes nothing, and is made only if this condition holds for the entry under the key. */
+    public static EncodedWrites check(final Bytes key, final Condition condition) {
+        return of(EncodedKey.exactly(key), Change.of(key, condition, Change.Action.CHECK, null));
     }
 
     public long bytes() {

@@ -85,7 +85,22 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 key.bytes().length(),
                 terms,
                 (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, key),
-                found -> found.entries().stream().findFirst().map(Answer.Item::toStored));
+                ClientMap::firstOf);
+    }
+
+    /** Reads the entry when other writers give way to this client. A node of an older release answers at once. */
+    CompletableFuture<Optional<Stored>> reserve(final EncodedKey key, final int turnMs, final Terms terms) {
+        return read(
+                key.bytes().length(),
+                terms,
+                (session, ms) -> session.version >= Call.FUNCTIONS_VERSION
+                        ? new Call.Reserve(name, calls.mayCreate(), ms, session.id, key, turnMs)
+                        : new Call.Get(name, calls.mayCreate(), ms, key),
+                ClientMap::firstOf);
+    }
+
+    private static Optional<Stored> firstOf(final Answer.Entries found) {
+        return found.entries().stream().findFirst().map(Answer.Item::toStored);
     }
 
     CompletableFuture<Integer> size(final Terms terms) {
@@ -158,7 +173,9 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                             edits,
                             writes.wantsFormer(),
                             !writes.hasChosenVersions(),
-                            Call.FenceField.of(writes.fence()));
+                            Call.FenceField.of(writes.fence()),
+                            writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
+                            null);
                 },
                 answer -> resultOf(answer, writes.wantsFormer()));
     }
@@ -182,8 +199,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     public <T> CompletionStage<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
         final EncodedKey encoded = key.get();
         return calls.callBack(
-                calls.write(terms -> updates.add(encoded, terms, calls.loop.transport.callbacks(), function)),
-                result -> result);
+                calls.write(terms -> updates.add(encoded, terms, Optional.empty(), function)), result -> result);
     }
 
     @Override

@@ -61,7 +61,7 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
     @Override
     public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
-        final CompletableFuture<T> result = store.updates.add(key, terms, steps::add, function);
+        final CompletableFuture<T> result = store.updates.add(key, terms, Optional.of(steps::add), function);
         final var unused = result.whenComplete((value, failure) -> steps.add(() -> {}));
         try {
             while (!result.isDone()) {

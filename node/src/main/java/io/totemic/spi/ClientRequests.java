@@ -74,6 +74,9 @@ public interface ClientRequests {
         return make(call, state, session);
     }
 
+    /** The calls that were made since the last such notice are one batch of one client. */
+    default void onBatchOver() {}
+
     /** The session has come from another node, where it has used this state, and says what it still has. */
     default void onResumed(
             final Call.ResumeSession call,

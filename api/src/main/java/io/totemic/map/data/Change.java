@@ -44,6 +44,16 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
         return new Change(key, same, action, value, ticks, isOwned);
     }
 
+    /** One change without a condition that does what this one and then {@code next} do. Each puts or removes. */
+    public Change followedBy(final Change next) {
+        if (next.action != Action.PUT_KEEPING_LIFETIME) {
+            return next;
+        }
+        return action == Action.REMOVE
+                ? new Change(key, Condition.ANY, Action.PUT, next.value, next.ticks, next.isOwned)
+                : new Change(key, Condition.ANY, action, next.value, ticks, isOwned);
+    }
+
     /** The same change with a longer lifetime, if time removes its entry. */
     public Change withSpareTicks(final int spare) {
         return ticks == FOR_EVER ? this : new Change(key, condition, action, value, ticks + spare, isOwned);

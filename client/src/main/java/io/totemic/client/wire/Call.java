@@ -11,6 +11,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.FunctionLine;
 import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
@@ -51,6 +52,7 @@ import java.util.stream.Stream;
     @JsonSubTypes.Type(value = Call.SetLimits.class, name = "set-limits"),
     @JsonSubTypes.Type(value = Call.GetLimits.class, name = "get-limits"),
     @JsonSubTypes.Type(value = Call.Get.class, name = "get"),
+    @JsonSubTypes.Type(value = Call.Reserve.class, name = "reserve"),
     @JsonSubTypes.Type(value = Call.Count.class, name = "count"),
     @JsonSubTypes.Type(value = Call.Scan.class, name = "scan"),
     @JsonSubTypes.Type(value = Call.Write.class, name = "write"),
@@ -95,6 +97,9 @@ public sealed interface Call {
 
     /** The first version in which a consumer can limit its retries by time. */
     int RETRY_TIME_VERSION = 8;
+
+    /** The first version in which the functions of a client get turns, and share the revisions of a write. */
+    int FUNCTIONS_VERSION = 8;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -192,6 +197,11 @@ public sealed interface Call {
         default boolean mayChange() {
             return this instanceof Write || this instanceof Destroy;
         }
+    }
+
+    /** A call that reads one entry. */
+    sealed interface ToKey extends ToMap {
+        EncodedKey key();
     }
 
     sealed interface ToTopic extends ToState {
@@ -553,9 +563,33 @@ public sealed interface Call {
         }
     }
 
-    record Get(String map, boolean create, Long timeoutMs, EncodedKey key) implements ToMap {
+    record Get(String map, boolean create, Long timeoutMs, EncodedKey key) implements ToKey {
         public Get {
             Limits.require(key != null, "key is missing");
+        }
+    }
+
+    /** Like {@link Get}, but answered when the other writers of the key give way, which they do for {@code turnMs}. */
+    record Reserve(String map, boolean create, Long timeoutMs, String session, EncodedKey key, Integer turnMs)
+            implements ToKey {
+        private static final int TURN_MS = 1_000;
+
+        public Reserve {
+            Limits.require(session != null && key != null, "name a session and a key");
+            turnMs = Objects.requireNonNullElse(turnMs, TURN_MS);
+            Limits.require(
+                    turnMs >= 1 && turnMs <= FunctionLine.LONGEST_TURN.toMillis(),
+                    "turnMs must be 1.." + FunctionLine.LONGEST_TURN.toMillis());
+        }
+
+        @Override
+        public Optional<Access> access() {
+            return Optional.of(new Access(true, map));
+        }
+
+        @Override
+        public int sinceVersion() {
+            return FUNCTIONS_VERSION;
         }
     }
 
@@ -590,9 +624,13 @@ public sealed interface Call {
             boolean returnFormer,
             boolean allSpellings,
             @JsonDeserialize(using = NeverNull.class) FenceField fence,
+            Integer spareRevisions,
             Once once)
             implements ToMap, Numbered {
         public Write {
+            Limits.require(
+                    spareRevisions == null || (spareRevisions >= 0 && spareRevisions < FunctionLine.ROUND_MAX),
+                    "spareRevisions must be 0.." + (FunctionLine.ROUND_MAX - 1));
             Limits.require(
                     changes != null && changes.stream().allMatch(Objects::nonNull),
                     "changes must be a list of objects");
@@ -611,16 +649,34 @@ public sealed interface Call {
                 final boolean returnFormer,
                 final boolean allSpellings,
                 final FenceField fence) {
-            this(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, null);
+            this(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, null, null);
         }
 
         @Override
         public Write with(final Once number) {
-            return new Write(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, number);
+            return new Write(
+                    map,
+                    create,
+                    timeoutMs,
+                    session,
+                    changes,
+                    returnFormer,
+                    allSpellings,
+                    fence,
+                    spareRevisions,
+                    number);
+        }
+
+        /** How many revisions before that of the write go to no other. */
+        public int spared() {
+            return Objects.requireNonNullElse(spareRevisions, 0);
         }
 
         @Override
         public int sinceVersion() {
+            if (spareRevisions != null) {
+                return FUNCTIONS_VERSION;
+            }
             return fence == null ? ToMap.super.sinceVersion() : 2;
         }
     }

@@ -309,6 +309,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 make(question, link, arrival.atNs);
             }
         }
+        stateCalls.types().values().forEach(ClientRequests::onBatchOver);
         arrival.questions.stream()
                 .filter(question -> question.call() instanceof Call.InSession || question.call() instanceof Call.Attach)
                 .map(question -> sessions.find(sessionOf(question.call())))

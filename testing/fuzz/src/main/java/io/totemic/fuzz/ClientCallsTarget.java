@@ -92,6 +92,7 @@ final class ClientCallsTarget implements FuzzTarget {
                   "jobs":[{"number":1,"id":"a","token":"00000000000000010000000000000002"}]}]},
                  {"call":"publish-value","session":"s","id":1,"value":"v"},
                  {"call":"get-leader","election":"e"},
+                 {"call":"reserve","map":"m","session":"s","key":"a","turnMs":1500},
                  {"call":"set-limits","state":"topic/t","bytes":4194304,"events":9,"ageSeconds":60},
                  {"call":"get-limits","state":"map/m"}]
                 """.getBytes(

@@ -13,6 +13,7 @@ import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.KeyFunction;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
@@ -127,7 +128,10 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
         final Sent<T> sent = sendWrite(
                 0,
                 (call, interest) -> new CallUpdate<>(
-                        () -> key, write.map(PendingWrite::scope), interest, new Update<>(call, function, steps::add)));
+                        () -> key,
+                        write.map(PendingWrite::scope),
+                        interest,
+                        new KeyFunction<>(function, Optional.of(steps::add), new LocalCaller<>(call))));
         final Reply<T> reply = sent.reply;
         final var unused = reply.whenComplete((result, failure) -> steps.add(() -> {}));
         try {

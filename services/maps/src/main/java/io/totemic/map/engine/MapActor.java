@@ -41,7 +41,6 @@ import io.totemic.map.engine.MapSignal.CallRead;
 import io.totemic.map.engine.MapSignal.CallUpdate;
 import io.totemic.map.engine.MapSignal.CallWrite;
 import io.totemic.map.engine.MapSignal.Close;
-import io.totemic.map.engine.MapSignal.Decided;
 import io.totemic.map.engine.MapSignal.Destroy;
 import io.totemic.map.engine.MapSignal.ForClient;
 import io.totemic.map.engine.MapSignal.GateDue;
@@ -70,6 +69,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -102,6 +102,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final Turns<K, V> turns;
     private final WriteGate<K, V> gate;
     private final Updates<K, V> updates;
+    private final Reservations<K, V> reservations;
     private final DuplicateLog duplicates;
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
     private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
@@ -190,6 +191,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         gate = new WriteGate<>(timers, timeout, turns, reads);
         updates = new Updates<>(
                 timers, timeout, new Updates.Parts<>(context.getSelf(), clock, answers, reads, sender, turns));
+        reservations = new Reservations<>(sender, turns, () -> latest.map());
         duplicates = new DuplicateLog(name, codec);
     }
 
@@ -228,8 +230,12 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                     outcome -> write.replyTo().tell(outcome.reply(write.writes(), codec))));
         } else if (message instanceof CallUpdate<K, V> call) {
             begin(call.interest(), update(call));
-        } else if (message instanceof Decided<K, V> decided) {
-            updates.onDecided(decided);
+        } else if (message instanceof MapSignal.UpdateStep<K, V> update) {
+            update.step().run();
+        } else if (message instanceof MapSignal.ClientRead<K, V> call) {
+            begin(call.interest(), readAfter(call.writer(), call.client()));
+        } else if (message instanceof MapSignal.Reserve<K, V> call) {
+            begin(call.interest(), reserve(call));
         } else if (message instanceof Withdraw<K, V> withdrawn) {
             withdrawn.expiry().run();
         } else if (message instanceof CallRead<K, V> call) {
@@ -238,7 +244,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             if (reads.isFull()) {
                 read.replyTo().tell(new NotDone<>(Reason.NOT_READY, PendingCalls.TOO_MANY));
             } else {
-                reads.add(false, read.replyTo()::tell);
+                read(false, read.replyTo()::tell);
             }
         } else if (message instanceof UpdateDue<K, V> due) {
             updates.onDue(due.due());
@@ -336,7 +342,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 : services.resources().heldLocks().beginWrite();
     }
 
-    /** Returns what ends the patience of the call, as do the next four methods. */
+    /** Returns what ends the patience of the call, as do the methods up to {@link #read}. */
     private Runnable write(final CallWrite<K, V> call) {
         final Consumer<WriteOutcome> client = call.client();
         final boolean isWithdrawn = call.interest().isDone();
@@ -362,15 +368,17 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
         final PendingWrite write = beginUnless(call.scope());
         final EncodedWrites guarded = encoded.under(call.scope().orElse(write.scope()));
-        return gate.pass(
-                guarded,
-                call.writer() == Writer.BLOCKING,
-                needsView,
-                onAnswered -> sender.send(guarded, null, true, call.guest(), outcome -> {
-                    write.end();
-                    onAnswered.run();
-                    client.accept(outcome);
-                }));
+        final WriteGate.Passage passage = onAnswered -> sender.send(guarded, null, true, call.guest(), outcome -> {
+            write.end();
+            onAnswered.run();
+            client.accept(outcome);
+        });
+        // The writes at the gate may be waiting for this client.
+        if (reservations.hasTurn(guarded.session()) && !gate.holdsWriteOf(guarded.session())) {
+            reservations.beforeWrite(guarded);
+            return passage.start(() -> {});
+        }
+        return gate.pass(guarded, call.writer() == Writer.BLOCKING, needsView, passage);
     }
 
     private Runnable update(final CallUpdate<K, V> call) {
@@ -378,11 +386,11 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         try {
             key = call.key().get();
         } catch (final RuntimeException e) {
-            call.update().onNotDone(Refusals.of(e));
+            call.function().fail(Reason.REFUSED, Refusals.of(e).explanation());
             return () -> {};
         }
         final PendingWrite write = beginUnless(call.scope());
-        return gate.follow(onAnswered -> updates.add(key, call.scope().orElse(write.scope()), call.update(), () -> {
+        return gate.follow(onAnswered -> updates.add(key, call.scope().orElse(write.scope()), call.function(), () -> {
             write.end();
             onAnswered.run();
         }));
@@ -397,21 +405,44 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         return () -> replica.expire(number);
     }
 
+    private Runnable reserve(final MapSignal.Reserve<K, V> call) {
+        if (ended.isPresent() || !capabilities.has(Capability.TURNS_AT_KEYS)) {
+            return readAfter(OptionalLong.of(call.session()), call.client());
+        }
+        return gate.followWritesOf(
+                call.session(),
+                onAnswered -> reservations.add(call.session(), call.key(), call.turnMs(), reply -> {
+                    onAnswered.run();
+                    call.client().accept(reply);
+                }));
+    }
+
+    /** A client's read does not wait for the writes of other clients, which may be waiting for that client. */
+    private Runnable readAfter(final OptionalLong writer, final Consumer<ReadReply<K, V>> client) {
+        return writer.isPresent() ? gate.followWritesOf(writer.getAsLong(), orderedRead(client)) : read(true, client);
+    }
+
     private Runnable readInOrder(final Consumer<ReadReply<K, V>> client) {
-        return gate.follow(onAnswered -> read(true, reply -> {
+        return gate.follow(orderedRead(client));
+    }
+
+    private WriteGate.Passage orderedRead(final Consumer<ReadReply<K, V>> client) {
+        return onAnswered -> read(true, reply -> {
             onAnswered.run();
             client.accept(reply);
-        }));
+        });
     }
 
     private Runnable read(final boolean isOrdered, final Consumer<ReadReply<K, V>> client) {
-        final long number = reads.add(isOrdered, client);
+        // A caller who was told that its write is unknown reads to learn the outcome.
+        final long number = reads.add(isOrdered || updates.isWriteAstray(), client);
         return () -> reads.expire(List.of(number), role);
     }
 
     private void onTurnsChanged() {
         gate.onTurnsChanged();
         updates.onTurnsChanged();
+        reservations.onTurnsChanged();
     }
 
     private void end(final ServiceEnd reason) {
@@ -422,6 +453,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         }
         final ServiceEnd first = ended.orElseThrow();
         updates.end(first);
+        reservations.end(first);
         replica.end(first);
         gate.end();
         moments.dropAll();
@@ -438,6 +470,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             end(reason);
         } else if (ended.isEmpty()) {
             final View<MapState> view = observation.view();
+            final boolean isBack = view.isServing() && role != Role.SERVING;
             role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
             capabilities = observation.capabilities();
@@ -448,8 +481,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             sessions.onView(view);
 
             updates.onObserved(observation);
+            reservations.onObserved(observation);
             gate.inVain(observation.isLost());
-            if (turns.onClaims(view.isServing() ? view.state().claims() : List.of())) {
+            if (turns.onClaims(view.isServing() ? view.state().claims() : List.of()) || isBack) {
                 onTurnsChanged();
             }
             duplicates.onState(view.state());

@@ -16,6 +16,7 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.KeyFunction;
 import io.totemic.map.MapEngine;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -332,7 +333,10 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
                 write.orElse(PendingWrite.UNGUARDED),
                 0,
                 call -> actor.tell(new MapSignal.CallUpdate<>(
-                        key, write.map(PendingWrite::scope), call.reply(), new Update<>(call, watched, null))));
+                        key,
+                        write.map(PendingWrite::scope),
+                        call.reply(),
+                        new KeyFunction<>(watched, Optional.empty(), new LocalCaller<>(call)))));
     }
 
     @Override

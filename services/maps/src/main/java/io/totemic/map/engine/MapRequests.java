@@ -12,6 +12,7 @@ import io.totemic.client.wire.Edit;
 import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
+import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
@@ -28,6 +29,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -51,8 +53,16 @@ final class MapRequests implements ClientRequests {
 
     private final List<Eviction> evictions = new ArrayList<>();
 
+    /** The maps to which the current batch has written, with the session of the last such write. */
+    private final Map<ProxyMap, Long> writtenInBatch = new HashMap<>();
+
     MapRequests(final SchedulerClock clock) {
         scans = new Scans(clock);
+    }
+
+    @Override
+    public void onBatchOver() {
+        writtenInBatch.clear();
     }
 
     @Override
@@ -95,7 +105,7 @@ final class MapRequests implements ClientRequests {
         final EncodedKey key =
                 call instanceof Call.Write write && !write.changes().isEmpty()
                         ? write.changes().get(0).key()
-                        : call instanceof Call.Get get ? get.key() : null;
+                        : call instanceof Call.ToKey read ? read.key() : null;
         if (key == null || key.isExact() || key.bytes().compareTo(FIRST_BOUND_KEY) >= 0) {
             return false;
         }
@@ -119,18 +129,25 @@ final class MapRequests implements ClientRequests {
                     !write.allSpellings(),
                     session);
             final Fence fence = write.fence() == null ? null : write.fence().toFence();
-            return map.write(writes.fencedBy(fence), guest, interest).thenApply(MapRequests::answerOf);
+            writtenInBatch.put(map, session);
+            return map.write(writes.fencedBy(fence).sparing(write.spared()), guest, interest)
+                    .thenApply(MapRequests::answerOf);
         }
         if (call instanceof Call.Destroy) {
             return map.destroy(interest).thenApply(done -> new Answer.Done());
         }
+        final OptionalLong writer =
+                writtenInBatch.containsKey(map) ? OptionalLong.of(writtenInBatch.get(map)) : OptionalLong.empty();
         if (call instanceof Call.Scan scan) {
-            return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(interest)
+            return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(writer, interest)
                     .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
         }
-        return map.read(interest).thenApply(moment -> {
+        final CompletionStage<Snapshot<?, ?>> read = call instanceof Call.Reserve reserve
+                ? map.reserve(session, reserve.key().bytes(), reserve.turnMs(), interest)
+                : map.read(writer, interest);
+        return read.thenApply(moment -> {
             final Optional<Stored> found =
-                    call instanceof Call.Get get ? get.key().in(moment.state()) : Optional.empty();
+                    call instanceof Call.ToKey toKey ? toKey.key().in(moment.state()) : Optional.empty();
             return Answer.Entries.of(
                     moment.place(),
                     moment.state().entries().size(),

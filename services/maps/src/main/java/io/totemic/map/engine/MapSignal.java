@@ -9,18 +9,20 @@ import io.totemic.async.Reply;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.KeyFunction;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.Claim;
 import io.totemic.map.core.MapState;
-import io.totemic.map.data.Change;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Patience;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -67,10 +69,18 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Internal<K, V> {
     record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}
 
-    record CallUpdate<K, V>(Supplier<EncodedKey> key, Optional<LockScope> scope, Reply<?> interest, Update<?> update)
+    record CallUpdate<K, V>(
+            Supplier<EncodedKey> key, Optional<LockScope> scope, Reply<?> interest, KeyFunction<?> function)
             implements MapSignal<K, V> {}
 
-    record Decided<K, V>(Update<?> update, long number, Change change) implements MapSignal<K, V> {}
+    /** {@code writer} is the session that has written to the map earlier in the same batch, if any has. */
+    record ClientRead<K, V>(OptionalLong writer, Reply<?> interest, Consumer<ReadReply<K, V>> client)
+            implements MapSignal<K, V> {}
+
+    record Reserve<K, V>(long session, Bytes key, int turnMs, Reply<?> interest, Consumer<ReadReply<K, V>> client)
+            implements MapSignal<K, V> {}
+
+    record UpdateStep<K, V>(Runnable step) implements MapSignal<K, V> {}
 
     record Withdraw<K, V>(Runnable expiry) implements MapSignal<K, V> {}
 

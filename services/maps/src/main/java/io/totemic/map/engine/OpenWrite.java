@@ -23,6 +23,7 @@ import io.totemic.protocol.Capability;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.Revisable;
+import io.totemic.replicated.engine.Spacers;
 import io.totemic.spi.FencingTokens;
 import io.totemic.spi.GuestCall;
 import java.util.ArrayList;
@@ -119,6 +120,13 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     @Override
     public Optional<GuestCall> guest() {
         return guest;
+    }
+
+    @Override
+    public Optional<Spacers<MapCommand>> spacers() {
+        return writes.spareRevisions() == 0
+                ? Optional.empty()
+                : Optional.of(new Spacers<>(writes.spareRevisions(), new MapCommand.Tick(0)));
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Place;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -63,13 +64,23 @@ final class ProxyMap {
         return calls.latest().state();
     }
 
-    /** A read that follows all earlier writes of this node. */
-    CompletionStage<Snapshot<?, ?>> read(final Reply<?> interest) {
+    /** A read that follows the earlier writes of this session, and all writes that have been answered. */
+    CompletionStage<Snapshot<?, ?>> read(final OptionalLong writer, final Reply<?> interest) {
         return calls.pending()
                 .callBlockingWithoutLimit(
                         PendingCalls.notDone(Reason.NOT_READY),
-                        call -> calls.tell(new MapSignal.CallRead<>(
-                                true, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
+                        call -> calls.tell(new MapSignal.ClientRead<>(
+                                writer, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
+    }
+
+    /** A read that is answered when other writers of this key give way to the session. */
+    CompletionStage<Snapshot<?, ?>> reserve(
+            final long session, final Bytes key, final int turnMs, final Reply<?> interest) {
+        return calls.pending()
+                .callBlockingWithoutLimit(
+                        PendingCalls.notDone(Reason.NOT_READY),
+                        call -> calls.tell(new MapSignal.Reserve<>(
+                                session, key, turnMs, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
     CompletionStage<MapResult> write(

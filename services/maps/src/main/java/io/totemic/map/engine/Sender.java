@@ -10,7 +10,9 @@ import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaClient;
@@ -31,13 +33,31 @@ record Sender(
         SessionEntries sessions,
         boolean hasSpellings) {
 
+    /** A write that the replica has taken. Running this ends its patience. */
+    record Sent(ReplicaClient<?, ?, ?> replica, long number) implements Runnable {
+        boolean mayBeMade() {
+            return replica.mayBeExecuted(number);
+        }
+
+        @Override
+        public void run() {
+            replica.expire(number);
+        }
+    }
+
+    /** Joins the line at this key, or leaves it, if the condition holds for its entry. */
+    void sendTurn(
+            final Bytes key, final Condition condition, final Hints.Turn turn, final Consumer<WriteOutcome> client) {
+        send(EncodedWrites.check(key, condition), turn, true, client);
+    }
+
     /**
-     * Has a write made. Returns what ends its patience.
+     * Has a write made.
      *
      * @param turn null if the write neither claims nor ends one
      * @param isAdmitted see {@link Request#isAdmitted}
      */
-    Runnable send(
+    Sent send(
             final EncodedWrites writes,
             final Hints.Turn turn,
             final boolean isAdmitted,
@@ -46,7 +66,7 @@ record Sender(
     }
 
     /** The same, for a guest if there is one. The replicas themselves know which entries a guest owns. */
-    Runnable send(
+    Sent send(
             final EncodedWrites writes,
             final Hints.Turn turn,
             final boolean isAdmitted,
@@ -70,7 +90,7 @@ record Sender(
                     onOutcome.accept(outcome);
                     client.accept(outcome);
                 }));
-        return () -> replica.expire(number);
+        return new Sent(replica, number);
     }
 
     /** Why nothing is written now. */

@@ -4,10 +4,12 @@
  */
 package io.totemic.map.engine;
 
+import io.totemic.map.FunctionLine;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.core.Claim;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.engine.MapSignal.TurnOver;
+import io.totemic.protocol.group.GroupMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -23,14 +26,12 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * function or a node that hangs holds up nobody for long. Source: {@code docs/decisions/0095-functions-take-turns.md}.
  */
 final class Turns<K, V> {
-    /** No turn is longer, whatever its claim says. */
-    static final Duration LONGEST = Duration.ofSeconds(5);
-
     private final TimerScheduler<Command<K, V>> timers;
     private final Map<Bytes, List<Claim>> lines = new HashMap<>();
     private final Set<Claim> begun = new LinkedHashSet<>();
     private final Set<Claim> over = new HashSet<>();
     private List<Claim> claims = List.of();
+    private long lastTicket;
 
     Turns(final TimerScheduler<Command<K, V>> timers) {
         this.timers = timers;
@@ -64,10 +65,29 @@ final class Turns<K, V> {
             final List<Claim> line = lines.computeIfAbsent(claim.key(), key -> new ArrayList<>());
             line.add(claim);
             if (line.size() == 1 && begun.add(claim)) {
-                final long lengthMs = Math.min(claim.lengthMs(), LONGEST.toMillis());
+                final long lengthMs = Math.min(claim.lengthMs(), FunctionLine.LONGEST_TURN.toMillis());
                 timers.startSingleTimer(claim, new TurnOver<>(claim), Duration.ofMillis(lengthMs));
             }
         }
+    }
+
+    /** Tells a claim of this replica from its others. */
+    long newTicket() {
+        return ++lastTicket;
+    }
+
+    /** The position of that claim in the line at this key; -1 if it is not in line. */
+    int positionOf(final Bytes key, final GroupMember self, final long ticket) {
+        final List<Claim> line = at(key);
+        return IntStream.range(0, line.size())
+                .filter(i -> line.get(i).isOf(self, ticket))
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Whether the replicas still have that claim, even if its turn is over. */
+    boolean isNoted(final GroupMember self, final long ticket) {
+        return claims.stream().anyMatch(claim -> claim.isOf(self, ticket));
     }
 
     boolean isEmpty() {

@@ -12,7 +12,9 @@ import io.totemic.replicated.engine.Patience;
 import io.totemic.replicated.engine.ReplicaClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
@@ -38,6 +40,9 @@ final class WriteGate<K, V> {
 
         private boolean lacksView;
 
+        /** The session of the client that writes; 0 for other calls. */
+        private long session;
+
         /** Null until the call is sent. */
         private Runnable expiry;
 
@@ -59,6 +64,7 @@ final class WriteGate<K, V> {
                 aside.remove(number);
                 giving.remove(number);
                 heldBytes -= bytes;
+                heldOfSessions.computeIfPresent(session, (same, count) -> count == 1 ? null : count - 1);
                 expiry = passage.start(() -> unanswered.remove(number));
             }
         }
@@ -79,6 +85,7 @@ final class WriteGate<K, V> {
 
     private final TreeMap<Long, Held> giving = new TreeMap<>();
     private final TreeMap<Long, Held> unanswered = new TreeMap<>();
+    private final Map<Long, Integer> heldOfSessions = new HashMap<>();
     private final Patience<Command<K, V>> patience;
 
     /** A call gives way for half of its time at most. */
@@ -104,8 +111,17 @@ final class WriteGate<K, V> {
         return queue.isEmpty() ? passage.start(() -> {}) : hold(new Held(passage, false, 0));
     }
 
+    /** The same for a call that only needs to follow the writes of this session. */
+    Runnable followWritesOf(final long session, final Passage passage) {
+        return holdsWriteOf(session) ? follow(passage) : passage.start(() -> {});
+    }
+
+    boolean holdsWriteOf(final long session) {
+        return heldOfSessions.containsKey(session);
+    }
+
     /**
-     * The same for a write.
+     * Like {@link #follow}, for a write.
      *
      * @param needsView whether it must see all writes that were answered before, to find the spellings of its keys
      */
@@ -115,6 +131,10 @@ final class WriteGate<K, V> {
             return passage.start(() -> {});
         }
         final Held held = new Held(passage, isBlocking, writes.bytes());
+        held.session = writes.session();
+        if (held.session != 0) {
+            heldOfSessions.merge(held.session, 1, Integer::sum);
+        }
         writes.keys().forEach(key -> held.ahead.addAll(turns.at(key.bytes())));
         if (!held.ahead.isEmpty()) {
             giving.put(held.number, held);

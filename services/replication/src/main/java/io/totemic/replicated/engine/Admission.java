@@ -27,6 +27,7 @@ import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Standing;
 import io.totemic.replicated.engine.core.Upkeep;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -137,7 +138,7 @@ final class Admission<S, C, R> {
             client.accept(answer);
         });
         gather();
-        submit(request, command);
+        submit(request, command, Optional.empty());
     }
 
     private void executeInOrder(final CallInOrder<S, C, R> call) {
@@ -148,11 +149,13 @@ final class Admission<S, C, R> {
         for (final CallInOrder.Item<C> item : call.commands()) {
             final long request = clients.line().add(call.series(), item.call());
             clients.line().scopes().add(request, item.scope());
-            final boolean isFit = areSafe && !isForOtherRing(item.command());
+            final boolean isFit = areSafe
+                    && !isForOtherRing(item.command())
+                    && (item.spacers().isEmpty() || core.ringHas(Capability.THIRD_EDITION));
             if (ended.isEmpty() && (!isFit || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
             } else {
-                submit(request, item.command());
+                submit(request, item.command(), item.spacers());
             }
         }
         if (isAlone && ended.isEmpty()) {
@@ -180,7 +183,7 @@ final class Admission<S, C, R> {
         return true;
     }
 
-    private void submit(final long request, final C given) {
+    private void submit(final long request, final C given, final Optional<Spacers<C>> spacers) {
         if (isRefusing()) {
             clients.answerCommand(request, refusal());
             return;
@@ -200,7 +203,10 @@ final class Admission<S, C, R> {
                     new Refused<>("the command has " + command.length + " bytes, must have at most " + mostBytes));
             return;
         }
-        core.onExecute(request, command, effects);
+        final List<byte[]> before = spacers.map(all ->
+                        Collections.nCopies(all.count(), settings.commands().encode(all.command())))
+                .orElse(List.of());
+        core.onExecute(request, before, command, effects);
         // At once, because a refusal must stop the rest of a series.
         effects.drainTo(ReplicaEffect::applyTo, handler);
     }

@@ -160,7 +160,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         report.onState(effect.isCertain() ? version : null, state);
         // The others may give the place of an uncertain command to another one. A durable state waits for the disks
         // anyway.
-        if (effect.isCertain() || clients.isDurable()) {
+        if (!effect.isSpacer() && (effect.isCertain() || clients.isDurable())) {
             clients.onApplied(
                     state,
                     entry.version(),

@@ -55,7 +55,10 @@ final class PendingCommand<S, C, R> {
     }
 
     long bytesIn(final S state) {
-        return OVERHEAD_BYTES + request.bytes() + request.addedBytes(state);
+        return OVERHEAD_BYTES
+                + request.bytes()
+                + request.addedBytes(state)
+                + (long) Spacers.BYTES * request.spacers().map(Spacers::count).orElse(0);
     }
 
     /** The next attempt. The replicas may forget the results of the calls before {@code firstOpen}. */
@@ -98,7 +101,11 @@ final class PendingCommand<S, C, R> {
                 && !replica.capabilities().has(Capability.LASTING_SESSIONS)) {
             return Optional.of(notDone(GuestCommand.Refusal.NOT_HOSTED));
         }
-        return request.refusalOn(replica).map(why -> mayBeExecuted ? new Unknown<>(why) : new Refused<>(why));
+        return request.refusalOn(replica)
+                .or(() -> request.spacers()
+                        .filter(spacers -> !replica.capabilities().has(Capability.THIRD_EDITION))
+                        .map(spacers -> "a node runs a release that cannot spare revisions: upgrade all nodes"))
+                .map(why -> mayBeExecuted ? new Unknown<>(why) : new Refused<>(why));
     }
 
     private Answer<R> notDone(final GuestCommand.Refusal refusal) {

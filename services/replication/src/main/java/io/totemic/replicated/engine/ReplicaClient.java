@@ -296,6 +296,11 @@ public final class ReplicaClient<S, C, R> {
         }
     }
 
+    /** Whether this command is open, and a replica may have executed it or may yet. */
+    public boolean mayBeExecuted(final long number) {
+        return calls.containsKey(number) && calls.get(number).mayBeExecuted();
+    }
+
     /** The patience for this command is over, because its call has spent time elsewhere. */
     public void expire(final long number) {
         if (calls.containsKey(number)) {
@@ -536,7 +541,10 @@ public final class ReplicaClient<S, C, R> {
             inFlight++;
             call.bytesInFlight = wanted;
             commands.add(new CallInOrder.Item<>(
-                    sentUpTo, call.attempt(name, sentUpTo, firstOpen, latest), call.request.scope()));
+                    sentUpTo,
+                    call.attempt(name, sentUpTo, firstOpen, latest),
+                    call.request.scope(),
+                    call.request.spacers().map(Spacers::numbered)));
             isSeriesOver = call.isProvisional();
         }
         if (!commands.isEmpty()) {

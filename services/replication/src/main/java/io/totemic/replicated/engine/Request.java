@@ -55,6 +55,11 @@ public interface Request<S, C, R> {
         return Optional.empty();
     }
 
+    /** Empty unless places directly before that of the command must go to no other command. */
+    default Optional<Spacers<C>> spacers() {
+        return Optional.empty();
+    }
+
     /** Whether the command is not to be sent yet, and later ones wait for it. */
     default boolean isHeld() {
         return false;

@@ -103,8 +103,10 @@ final class MapContentionTest {
                 .toList();
 
         assertThat(results).doesNotHaveDuplicates().contains(90L);
-        assertThat(results.subList(0, 3)).as("the first of each node").allMatch(count -> count < 15);
-        assertThat(attempts).hasValueLessThan(120);
+        assertThat(IntStream.range(0, 87))
+                .as("the functions of a node share one round")
+                .allMatch(i -> results.get(i + 3) == results.get(i) + 1);
+        assertThat(attempts).as("the nodes need one, two and three rounds").hasValueLessThanOrEqualTo(30 + 60 + 90);
     }
 
     @SimulatedTest(seeds = 1)

@@ -7,7 +7,7 @@ package io.totemic.replicated.engine.core;
 /**
  * One request in a message.
  *
- * @param request number that its sender has given to it
+ * @param request number that its sender has given to it; 0 for a spacer
  * @param isRead whether it is a read, which changes nothing and has no command
  * @param command the encoded command, which must not be modified
  */
@@ -24,6 +24,15 @@ public record Entry(long request, boolean isRead, byte[] command) {
 
     static Entry write(final long request, final byte[] command) {
         return new Entry(request, false, command);
+    }
+
+    /** A command without an effect, which takes a place before the next entry of its message. */
+    static Entry spacer(final byte[] command) {
+        return new Entry(0, false, command);
+    }
+
+    boolean isSpacer() {
+        return request == 0;
     }
 
     int bytes() {

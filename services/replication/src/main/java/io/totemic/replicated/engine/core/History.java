@@ -110,7 +110,8 @@ final class History {
             version = version.after(sender, entry.request());
             final LogEntry.Executed executed = new LogEntry.Executed(version, sender, entry.command());
             catchUp.onApplied(executed);
-            out.add(new StateEffect.Apply(executed, isOwn ? entry.request() : 0, !ring.isTransitional()));
+            final boolean isCertain = !ring.isTransitional();
+            out.add(new StateEffect.Apply(executed, isOwn ? entry.request() : 0, isCertain, entry.isSpacer()));
         } else if (isOwn && ring.isTransitional()) {
             out.add(entry.refused(ReplicaEffect.Refusal.RING_CHANGED));
         } else if (isOwn) {

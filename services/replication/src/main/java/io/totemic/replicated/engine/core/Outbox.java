@@ -45,14 +45,19 @@ final class Outbox {
         }
     }
 
-    /** Adds a request; false if too many are waiting. */
-    boolean offer(final Entry entry) {
+    /** Adds a request after its spacers; false if too many are waiting. */
+    boolean offer(final List<byte[]> spacers, final Entry entry) {
         if (waitingBytes + entry.bytes() > waitingBytesMax) {
             return false;
         }
+        spacers.forEach(command -> addWaiting(Entry.spacer(command)));
+        addWaiting(entry);
+        return true;
+    }
+
+    private void addWaiting(final Entry entry) {
         waiting.addLast(entry);
         waitingBytes += entry.bytes();
-        return true;
     }
 
     /**
@@ -104,7 +109,9 @@ final class Outbox {
         final List<Entry> entries = new ArrayList<>();
         int bytes = 0;
         while (!waiting.isEmpty()
-                && (entries.isEmpty() || bytes + waiting.peekFirst().bytes() <= BATCH_BYTES)) {
+                && (entries.isEmpty()
+                        || entries.get(entries.size() - 1).isSpacer()
+                        || bytes + waiting.peekFirst().bytes() <= BATCH_BYTES)) {
             final Entry entry = waiting.pollFirst();
             bytes += entry.bytes();
             entries.add(entry);

@@ -322,12 +322,18 @@ public final class Replica {
 
     /** Executes a command as request {@code request}. */
     public void onExecute(final long request, final byte[] command, final Effects<ReplicaEffect> out) {
-        onRequest(Entry.write(request, command), out);
+        onExecute(request, List.of(), command, out);
+    }
+
+    /** The same, directly after these commands, which have no effect and get no answer. */
+    public void onExecute(
+            final long request, final List<byte[]> spacers, final byte[] command, final Effects<ReplicaEffect> out) {
+        onRequest(spacers, Entry.write(request, command), out);
     }
 
     /** Reads the state at a place in the order, as request {@code request}. */
     public void onReadOrdered(final long request, final Effects<ReplicaEffect> out) {
-        onRequest(Entry.read(request), out);
+        onRequest(List.of(), Entry.read(request), out);
     }
 
     /**
@@ -346,12 +352,12 @@ public final class Replica {
         outbox.refuseWaiting(ReplicaEffect.Refusal.RING_CHANGED, out);
     }
 
-    private void onRequest(final Entry entry, final Effects<ReplicaEffect> out) {
+    private void onRequest(final List<byte[]> spacers, final Entry entry, final Effects<ReplicaEffect> out) {
         if (ring.configuration() != null && !ring.isTransitional() && !rounds.takesPart()) {
             out.add(entry.refused(rounds.whyIdle()));
         } else if (rounds.isShort()) {
             out.add(entry.refused(ReplicaEffect.Refusal.FORGOTTEN));
-        } else if (!outbox.offer(entry)) {
+        } else if (!outbox.offer(spacers, entry)) {
             out.add(entry.refused(ReplicaEffect.Refusal.NO_CAPACITY));
         } else {
             send(out);

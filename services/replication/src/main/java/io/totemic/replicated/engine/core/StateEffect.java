@@ -23,8 +23,9 @@ public sealed interface StateEffect extends ReplicaEffect {
      *
      * @param ownRequest number of the request if it was made at this replica, else 0
      * @param isCertain whether all replicas that can continue from here will have applied it
+     * @param isSpacer whether the command only takes a place, at which no client may see the state
      */
-    record Apply(LogEntry.Executed entry, long ownRequest, boolean isCertain) implements StateEffect {
+    record Apply(LogEntry.Executed entry, long ownRequest, boolean isCertain, boolean isSpacer) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.apply(this);

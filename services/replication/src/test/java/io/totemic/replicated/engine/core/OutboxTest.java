@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.SendResult;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ final class OutboxTest {
 
     @Test
     void shouldHandOverAtOnceIfCapacityWasReportedBeforeTheRefusal() {
-        outbox.offer(Entry.read(1));
+        outbox.offer(List.of(), Entry.read(1));
         outbox.send(true, effects);
         effects.clear();
 
@@ -34,7 +35,7 @@ final class OutboxTest {
 
     @Test
     void shouldWaitAfterARefusal() {
-        outbox.offer(Entry.read(1));
+        outbox.offer(List.of(), Entry.read(1));
         outbox.send(true, effects);
         effects.clear();
         outbox.onSendResult(SendResult.TryAgain.INSTANCE);
@@ -49,8 +50,8 @@ final class OutboxTest {
 
     @Test
     void shouldPutWhatWaitsIntoOneMessageBehindTheAgreement() {
-        outbox.offer(Entry.read(1));
-        outbox.offer(Entry.read(2));
+        outbox.offer(List.of(), Entry.read(1));
+        outbox.offer(List.of(), Entry.read(2));
         outbox.add(new ReplicaMessage.Open(4, 1, AgreedRoster.NONE));
 
         outbox.send(true, effects);
@@ -76,5 +77,19 @@ final class OutboxTest {
         outbox.send(true, effects);
 
         assertThat(effects.isEmpty()).isTrue();
+    }
+
+    @Test
+    void shouldKeepSpacersInTheMessageOfTheirRequest() {
+        final Entry write = Entry.write(2, new byte[40_000]);
+        final Outbox roomy = new Outbox(100_000);
+        roomy.offer(List.of(new byte[1], new byte[1]), write);
+
+        roomy.send(true, effects);
+
+        final List<Entry> sent = new ArrayList<>();
+        effects.drainTo(effect ->
+                sent.addAll(((ReplicaMessage.Requests) ((ReplicaEffect.Multicast) effect).message()).entries()));
+        assertThat(sent).hasSize(3).endsWith(write);
     }
 }
