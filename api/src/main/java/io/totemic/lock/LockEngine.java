@@ -57,11 +57,15 @@ public interface LockEngine {
     }
 
     /** What {@link Locks.Held} tells of a grant. */
-    record News(
-            CompletableFuture<Done> lost,
-            CompletableFuture<Done> suspended,
-            CompletableFuture<Done> released,
-            CompletableFuture<Mode> wanted) {}
+    interface News {
+        CompletableFuture<Done> lost();
+
+        CompletableFuture<Done> suspended();
+
+        CompletableFuture<Done> released();
+
+        CompletableFuture<Mode> wanted();
+    }
 
     /** Without a delay, the actor uses the takeover delay of the node. */
     Behavior<LockTable.Command> table(TotemicNode node, String name, Optional<Duration> delay);

@@ -159,7 +159,7 @@ public final class Locks implements AutoCloseable {
         /** Releases the lock, without waiting until the cluster has taken note of it. */
         @Override
         public void close() {
-            release();
+            caller.release();
         }
 
         /**

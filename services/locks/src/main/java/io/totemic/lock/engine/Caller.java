@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  * code. Whether the lock is held does not even depend on that actor: a grant counts only on the ring on which the table
  * has confirmed it, and the ring loop itself ends the lease of that ring and the membership of the table.
  */
-final class Caller implements LockGrant {
+final class Caller implements LockGrant, LockEngine.News {
     /**
      * What a table has confirmed a grant under.
      *
@@ -77,6 +77,9 @@ final class Caller implements LockGrant {
 
     /** Null unless the lock is granted. */
     private volatile Tenure tenure;
+
+    /** Whether the application may have attached callbacks to the news. */
+    private boolean isWatched;
 
     // Used only by the table.
     private final Set<CompletableFuture<?>> completed = Collections.newSetFromMap(new IdentityHashMap<>(2));
@@ -165,6 +168,31 @@ final class Caller implements LockGrant {
         return over;
     }
 
+    @Override
+    public CompletableFuture<Done> lost() {
+        return watched(lost);
+    }
+
+    @Override
+    public CompletableFuture<Done> suspended() {
+        return watched(suspended);
+    }
+
+    @Override
+    public CompletableFuture<Done> released() {
+        return watched(released);
+    }
+
+    @Override
+    public CompletableFuture<Mode> wanted() {
+        return watched(wanted);
+    }
+
+    private synchronized <T> CompletableFuture<T> watched(final CompletableFuture<T> news) {
+        isWatched = true;
+        return news;
+    }
+
     // Called by the table.
 
     long number() {
@@ -205,8 +233,7 @@ final class Caller implements LockGrant {
                 onDowngradeOver();
             }
             if (isFirst) {
-                final var news = new LockEngine.News(lost, suspended, released, wanted);
-                call.answer(() -> new Locks.Held(this, news, granted.token()), this::release);
+                call.answer(() -> new Locks.Held(this, this, granted.token()), this::release);
             }
         } else if (event instanceof LockTable.NotGranted refused) {
             call.answer(() -> new Locks.NotHeld(refused.reason(), refused.explanation()));
@@ -256,8 +283,13 @@ final class Caller implements LockGrant {
 
     /** Each in a task of its own, so that the callbacks of one may wait for another. */
     private <T> void complete(final CompletableFuture<T> future, final T value) {
-        if (completed.add(future)) {
+        if (completed.add(future) && !completeIfUnwatched(future, value)) {
             calls.callBack(() -> future.complete(value));
         }
+    }
+
+    /** News without callbacks needs no thread for them. */
+    private synchronized <T> boolean completeIfUnwatched(final CompletableFuture<T> future, final T value) {
+        return !isWatched && future.complete(value);
     }
 }
