@@ -85,7 +85,7 @@ public final class ByteGroup {
      */
     public void multicastInOrder(
             final List<byte[]> payloads, final SendOptions options, final ActorRef<SentInOrder> replyTo) {
-        port.multicastInOrder(payloads, options, Dispatch.ORDINARY, replyTo);
+        port.multicastInOrder(payloads, options, Dispatch.ORDINARY, Objects.requireNonNull(replyTo, "replyTo")::tell);
     }
 
     /** Acknowledges that the listener has processed {@code event}. Required only if the member joined with a window. */

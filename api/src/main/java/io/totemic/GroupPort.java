@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** What services and the server for C programs can do as members of a group, beside what applications can. */
 @InternalApi
@@ -37,18 +36,17 @@ public record GroupPort(GroupMember self, SendLine sends, Futures futures) {
         CompletableFuture<Done> doneAtEnd();
     }
 
-    /** Sends these messages in order. A member whose messages are not ordinary must watch gaps. */
+    /** See {@link Cpg.MulticastInOrder}. A member whose messages are not ordinary must watch gaps. */
     public void multicastInOrder(
             final List<byte[]> payloads,
             final SendOptions options,
             final Dispatch dispatch,
-            final ActorRef<SentInOrder> replyTo) {
+            final Consumer<SentInOrder> onSent) {
         if (options.isDeliveryAwaited()) {
             throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
         }
-        Objects.requireNonNull(replyTo, "replyTo");
         payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
-        sends.send(new Cpg.MulticastInOrder(self, options, dispatch, payloads, replyTo));
+        sends.send(new Cpg.MulticastInOrder(self, options, dispatch, payloads, onSent));
     }
 
     /**

@@ -93,13 +93,16 @@ public final class Cpg {
             GroupMember member, SendOptions options, byte[] payload, CompletableFuture<SendResult> result)
             implements Sending {}
 
-    /** Several messages, in order: after one that is refused, none is accepted. */
+    /**
+     * Several messages, in order: after one that is refused, none is accepted. {@code onSent} runs on the ring loop,
+     * and must only pass the outcome on.
+     */
     public record MulticastInOrder(
             GroupMember member,
             SendOptions options,
             Dispatch dispatch,
             List<byte[]> payloads,
-            ActorRef<SentInOrder> replyTo)
+            Consumer<SentInOrder> onSent)
             implements Sending {}
 
     /**

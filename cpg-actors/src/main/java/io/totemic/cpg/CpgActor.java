@@ -340,7 +340,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             }
             accepted++;
         }
-        multicasts.replyTo().tell(new SentInOrder(accepted, refusal));
+        multicasts.onSent().accept(new SentInOrder(accepted, refusal));
     }
 
     private void send(final Cpg.MulticastOnCredit batch) {

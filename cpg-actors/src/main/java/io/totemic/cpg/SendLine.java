@@ -74,7 +74,7 @@ public final class SendLine {
             if (sending instanceof Cpg.Multicast multicast) {
                 callbacks.execute(() -> multicast.result().complete(SendResult.NotMember.INSTANCE));
             } else if (sending instanceof Cpg.MulticastInOrder batch) {
-                batch.replyTo().tell(new SentInOrder(0, SendResult.NotMember.INSTANCE));
+                batch.onSent().accept(new SentInOrder(0, SendResult.NotMember.INSTANCE));
             } else if (sending instanceof Cpg.MulticastOnCredit batch) {
                 batch.receipt().run();
             }

@@ -234,7 +234,8 @@ class CpgActorTest {
         final byte[] quarter = new byte[(int) CpgSettings.DEFAULT.creditBytes() / 4 - 100];
         final List<byte[]> payloads = List.of(quarter, quarter, quarter, quarter, quarter, new byte[1]);
 
-        line.send(new Cpg.MulticastInOrder(member, SendOptions.AGREED, Dispatch.ORDINARY, payloads, sent.getRef()));
+        line.send(
+                new Cpg.MulticastInOrder(member, SendOptions.AGREED, Dispatch.ORDINARY, payloads, sent.getRef()::tell));
         actor.run(new Cpg.SendsWaiting(line));
 
         final SentInOrder answer = sent.receiveMessage();

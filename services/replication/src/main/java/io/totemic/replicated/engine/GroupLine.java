@@ -9,8 +9,6 @@ import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
-import io.totemic.protocol.group.SendResult;
-import io.totemic.protocol.group.SentInOrder;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.Usage;
 import io.totemic.replicated.engine.ReplicaSignal.Sent;
@@ -29,11 +27,12 @@ final class GroupLine<S, C, R> {
 
     private static final Dispatch REPORT = new Dispatch(Dispatch.Purpose.REPORT, 0);
 
+    final Acceptance acceptance;
+
     private final ByteGroup group;
     private final Usage usage;
     private final Watchdog watchdog;
     private final int windowBytes;
-    private final ActorRef<SentInOrder> sendResults;
     private long consumedBytes;
     private int consumedEvents;
 
@@ -48,9 +47,8 @@ final class GroupLine<S, C, R> {
         this.watchdog = watchdog;
         this.usage = usage;
         this.windowBytes = windowBytes;
-        sendResults = context.messageAdapter(
-                SentInOrder.class,
-                sent -> new Sent<>(sent.refusal() == null ? SendResult.Accepted.INSTANCE : sent.refusal()));
+        final ActorRef<Command<S, C, R>> self = context.getSelf();
+        acceptance = new Acceptance(result -> self.tell(new Sent<>(result)));
     }
 
     void multicast(final ReplicaMessage message, final Confirmation confirmation) {
@@ -71,8 +69,9 @@ final class GroupLine<S, C, R> {
     }
 
     private void send(final ReplicaMessage message, final Guarantee guarantee, final Dispatch dispatch) {
-        // A future would be completed by a third thread.
-        group.port().multicastInOrder(List.of(message.encode()), SendOptions.of(guarantee), dispatch, sendResults);
+        acceptance.onHandedOver();
+        group.port()
+                .multicastInOrder(List.of(message.encode()), SendOptions.of(guarantee), dispatch, acceptance::onSent);
     }
 
     void onConsumed(final MemberEvent event) {

@@ -14,6 +14,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.SendResult;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.ReadLocal;
 import io.totemic.replicated.ReplicatedStateMachine.View;
@@ -248,6 +249,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
         try {
             watchdog.onStep();
+            if (ended.isEmpty() && line.acceptance.take()) {
+                core.onSendResult(SendResult.Accepted.INSTANCE, effects);
+            }
             admission.checkLocks();
             admission.on(message);
             audience.on(message);
@@ -517,6 +521,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
             ticks.file.begin();
             getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
+        }
+        if (core.hasMoreToSend()) {
+            line.acceptance.await();
         }
         ticks.keepRunning();
         if (eraser == null && (clients.takeChange() || hasChanged)) {

@@ -70,6 +70,10 @@ final class Outbox {
         }
     }
 
+    boolean hasWaiting() {
+        return !protocol.isEmpty() || !waiting.isEmpty();
+    }
+
     /** The length of all requests that were handed over, and not refused. */
     long sentBytes() {
         return sentBytes;

@@ -373,6 +373,11 @@ public final class Replica {
         send(out);
     }
 
+    /** Whether anything waits behind the multicast that was handed over last. */
+    public boolean hasMoreToSend() {
+        return outbox.hasWaiting();
+    }
+
     /** A multicast that was refused would be accepted now. */
     public void onFlowControl(final Effects<ReplicaEffect> out) {
         outbox.onCapacity();
