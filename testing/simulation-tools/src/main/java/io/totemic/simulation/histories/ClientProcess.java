@@ -119,6 +119,8 @@ final class ClientProcess {
             writeBurst();
         } else if (lot == 104) {
             election.resign();
+        } else if (lot >= 105 && lot < 108) {
+            addBurst();
         }
     }
 
@@ -162,12 +164,23 @@ final class ClientProcess {
                 expect(
                                 switch (kind) {
                                     case PUT -> map.put(NUMBER + key, value).thenApply(version -> value);
-                                    case ADD ->
-                                        map.update(NUMBER + key, before -> before.orElse(0L) + value)
-                                                .thenApply(Entry::value);
+                                    case ADD -> add(key, value);
                                     case GET, SWAP -> read(key);
                                 })
                         .whenComplete((answer, failure) -> isCalling = false));
+    }
+
+    private CompletionStage<Long> add(final int key, final long value) {
+        return map.update(NUMBER + key, before -> before.orElse(0L) + value).thenApply(Entry::value);
+    }
+
+    /** These functions share a round. */
+    private void addBurst() {
+        final int key = random.nextInt(KEYS);
+        for (int i = 0; i < 2; i++) {
+            final long value = random.nextLong(1L << 40);
+            history.record(name, new MapMachine.Change(key, MapMachine.Kind.ADD, 0, value), expect(add(key, value)));
+        }
     }
 
     CompletionStage<Long> read(final int key) {

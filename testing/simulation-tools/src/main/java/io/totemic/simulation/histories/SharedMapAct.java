@@ -25,6 +25,8 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
         SWAP,
         /** Writes by a function. Returns the value that the function has seen last. */
         UPDATE,
+        /** A function that throws. Returns the value that it has seen last. */
+        THROW,
         /** Returns the value that is there; 0 if the new one was written. */
         PUT_IF_ABSENT,
         /** Returns whether the entry had the expected version. */
@@ -58,7 +60,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
                     next.set(act.key, 0L);
                     next.set(act.otherKey, act.value);
                 }
-                case GET, READ -> {
+                case THROW, GET, READ -> {
                     return state;
                 }
             }
@@ -69,7 +71,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
         public Object output(final List<Long> state, final SharedMapAct act) {
             return switch (act.kind) {
                 case PUT, REPLACE, REMOVE, MOVE -> act.isDoneIn(state);
-                case SWAP, UPDATE, PUT_IF_ABSENT, GET -> state.get(act.key);
+                case SWAP, UPDATE, THROW, PUT_IF_ABSENT, GET -> state.get(act.key);
                 case READ -> state;
             };
         }
@@ -78,7 +80,7 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
     private boolean isDoneIn(final List<Long> state) {
         final long current = state.get(key);
         return switch (kind) {
-            case PUT, SWAP, UPDATE, GET, READ -> true;
+            case PUT, SWAP, UPDATE, THROW, GET, READ -> true;
             case PUT_IF_ABSENT -> current == 0;
             case REPLACE -> current != 0 && current == expected;
             case REMOVE -> current != 0;

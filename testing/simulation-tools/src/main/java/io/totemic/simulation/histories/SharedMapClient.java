@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +30,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
-/** A client and watcher of the map on its node. It calls one operation after another. */
+/**
+ * A client and watcher of the map on its node. It calls one operation after another, and now and then several functions
+ * for one key, which share their rounds.
+ */
 final class SharedMapClient extends AbstractBehavior<Object> {
 
     private static final int REST_MAX_MS = 60;
@@ -40,7 +44,30 @@ final class SharedMapClient extends AbstractBehavior<Object> {
     private static final int RUSH_MS = 60;
     private static final int COUNTS_AT_ONCE = 3;
 
+    private static final int SHARING = 12;
+    private static final int SHARING_FUNCTIONS = 5;
+    private static final int LATE_OR_CANCELLED = 8;
+    private static final int LATE_MAX_MS = 1_500;
+    private static final int CANCELLED_MAX_US = 3_000;
+
+    /** What a function throws that has seen this value. */
+    @SuppressWarnings("serial")
+    private static final class Objection extends RuntimeException {
+        private final long seen;
+
+        private Objection(final long seen) {
+            super(null, null, false, false);
+            this.seen = seen;
+        }
+    }
+
     private record Next() {}
+
+    private record NextFunction(int key, int left) {}
+
+    private record Cancel(CompletionStage<?> function) {}
+
+    private record FunctionAnswered(SharedMapHistory.Call call, Object output, Throwable failure) {}
 
     private record Counted(Entry<Long> entry, int attempts) {}
 
@@ -90,6 +117,18 @@ final class SharedMapClient extends AbstractBehavior<Object> {
                     rest();
                     return this;
                 })
+                .onMessage(NextFunction.class, next -> {
+                    callFunctions(next.key, next.left);
+                    return this;
+                })
+                .onMessage(Cancel.class, cancel -> {
+                    cancel.function.toCompletableFuture().cancel(false);
+                    return this;
+                })
+                .onMessage(FunctionAnswered.class, answered -> {
+                    history.answered(answered.call, answered.output, answered.failure);
+                    return this;
+                })
                 .onMessage(TimedWritten.class, written -> {
                     history.timedWritten(written.key, written.called, written.version);
                     return this;
@@ -128,6 +167,9 @@ final class SharedMapClient extends AbstractBehavior<Object> {
         if (history.now().toMillis() % RUSH_EVERY_MS < RUSH_MS) {
             count();
         }
+        if (history.random().nextInt(SHARING) == 0) {
+            callFunctions(history.random().nextInt(SharedMapAct.KEYS), SHARING_FUNCTIONS);
+        }
         if (history.random().nextInt(TIMED) == 0) {
             final String key = history.nextTimedKey();
             final Duration called = history.now();
@@ -139,6 +181,50 @@ final class SharedMapClient extends AbstractBehavior<Object> {
         final SharedMapHistory.Call call = history.called("client " + node, history.nextAct());
         getContext().pipeToSelf(outputOf(call.act()), (output, failure) -> new Answered(call, output, failure));
         return this;
+    }
+
+    /** Some come late, so that under faults their time ends later than that of the others in their round. */
+    private void callFunctions(final int key, final int left) {
+        if (left == 0 || history.isClosed()) {
+            return;
+        }
+        final SharedMapHistory.Call call = history.called("client " + node, history.nextFunction(key));
+        getContext().pipeToSelf(outputOf(call.act()), (output, failure) -> new FunctionAnswered(call, output, failure));
+        if (history.random().nextInt(LATE_OR_CANCELLED) == 0) {
+            timers.startSingleTimer(
+                    call,
+                    new NextFunction(key, left - 1),
+                    Duration.ofMillis(history.random().nextInt(LATE_MAX_MS)));
+        } else {
+            callFunctions(key, left - 1);
+        }
+    }
+
+    private CompletionStage<Object> update(final SharedMapAct act) {
+        final AtomicLong seen = new AtomicLong();
+        final CompletionStage<Entry<Long>> call = map.update(String.valueOf(act.key()), before -> {
+            seen.set(before.orElse(0L));
+            if (act.kind() == SharedMapAct.Kind.THROW) {
+                throw new Objection(seen.get());
+            }
+            return act.value();
+        });
+        if (history.random().nextInt(LATE_OR_CANCELLED * SHARING_FUNCTIONS) == 0) {
+            timers.startSingleTimer(
+                    call,
+                    new Cancel(call),
+                    Duration.ofNanos(1_000L * history.random().nextInt(CANCELLED_MAX_US)));
+        }
+        return call.handle((entry, failure) -> {
+            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof Objection objection) {
+                return objection.seen;
+            } else if (cause != null) {
+                throw new CompletionException(cause);
+            }
+            history.known(act.value(), entry.version());
+            return seen.get();
+        });
     }
 
     /** All clients do this at about the same time, so that their functions must claim the key. */
@@ -161,17 +247,7 @@ final class SharedMapClient extends AbstractBehavior<Object> {
         return switch (act.kind()) {
             case PUT -> map.put(key, act.value()).thenApply(version -> written(act, Optional.of(version)));
             case SWAP -> map.getAndPut(key, act.value()).thenApply(former -> former.orElse(0L));
-            case UPDATE -> {
-                final AtomicLong seen = new AtomicLong();
-                yield map.update(key, before -> {
-                            seen.set(before.orElse(0L));
-                            return act.value();
-                        })
-                        .thenApply(entry -> {
-                            history.known(act.value(), entry.version());
-                            return seen.get();
-                        });
-            }
+            case UPDATE, THROW -> update(act);
             case PUT_IF_ABSENT -> map.putIfAbsent(key, act.value()).thenApply(this::valueOf);
             case REPLACE -> map.replace(key, expected, act.value()).thenApply(version -> written(act, version));
             case REMOVE -> map.remove(key).thenApply(isRemoved -> isRemoved);

@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -37,7 +38,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  *
  * <ul>
  *   <li>What they see must be linearizable, with conditional writes and writes of several keys.
- *   <li>Writers, readers and watchers are told the same version of an entry.
+ *   <li>So must functions be that share a round, also if some of them throw, time out or are cancelled.
+ *   <li>Writers, readers and watchers are told the same version of an entry, and no two writes have the same.
  *   <li>Functions that compete for a counter lose no count.
  *   <li>Nodes that serve have the same entries at the same place.
  *   <li>An entry with a lifetime lives at least that long, and ends when the cluster is healed.
@@ -60,6 +62,7 @@ final class SharedMapHistory implements History {
     private static final Duration LAST = Duration.ofSeconds(10);
     private static final int PAUSE_MAX_MS = 3_000;
     private static final int LOG_BYTES = 8_000;
+    private static final int THROWING = 4;
 
     /** A watcher decodes the whole map at one place in this many, and otherwise only what has changed. */
     private static final int COMPARED = 16;
@@ -75,12 +78,13 @@ final class SharedMapHistory implements History {
     private final List<Operation<SharedMapAct, Object>> operations = new ArrayList<>();
     private final TreeSet<NodeId> knowing = new TreeSet<>();
     private final TreeSet<NodeId> served = new TreeSet<>();
-    private final TreeMap<String, Integer> lastCalls = new TreeMap<>();
+    private final TreeMap<String, Integer> callsBeforeStart = new TreeMap<>();
     private final TreeMap<NodeId, Long> lastStarts = new TreeMap<>();
     private final TreeMap<NodeId, Map<String, Entry<Long>>> followed = new TreeMap<>();
     private final TreeMap<Place, Map<String, Entry<Long>>> states = new TreeMap<>();
     private final TreeMap<String, Timed> timed = new TreeMap<>();
     private final Map<Long, Place> firstVersions = new HashMap<>();
+    private final Map<Place, Long> valuesOfVersions = new HashMap<>();
     private final Set<Long> counted = new HashSet<>();
     private final Map<Long, Place> versions = new HashMap<>();
     private final long[] lastKnown = new long[SharedMapAct.KEYS];
@@ -224,7 +228,7 @@ final class SharedMapHistory implements History {
             }
         });
         for (final Call call : open.values()) {
-            if (lastCalls.get(call.client()) == call.number()) {
+            if (call.number() > callsBeforeStart.get(call.client())) {
                 mistakes.add("Answers: not answered at the end: " + call);
             }
             operations.add(Operation.unanswered(call.client(), call.calledNs(), call.act()));
@@ -298,6 +302,7 @@ final class SharedMapHistory implements History {
 
     /** A number for the client that starts on this node. */
     long started(final NodeId node) {
+        callsBeforeStart.put("client " + node, calls);
         lastStarts.put(node, ++values);
         return values;
     }
@@ -331,10 +336,19 @@ final class SharedMapHistory implements History {
                 kinds[random.nextInt(kinds.length)], key, (key + 1) % SharedMapAct.KEYS, lastKnown[key], ++values);
     }
 
+    SharedMapAct nextFunction(final int key) {
+        count("functions called together");
+        return new SharedMapAct(
+                random().nextInt(THROWING) == 0 ? SharedMapAct.Kind.THROW : SharedMapAct.Kind.UPDATE,
+                key,
+                key,
+                0,
+                ++values);
+    }
+
     Call called(final String client, final SharedMapAct act) {
         final Call call = new Call(++calls, client, cluster.now().toNanos(), act);
         open.put(call.number(), call);
-        lastCalls.put(client, call.number());
         return call;
     }
 
@@ -348,6 +362,10 @@ final class SharedMapHistory implements History {
         final Place first = firstVersions.putIfAbsent(value, version);
         if (first != null && !first.equals(version)) {
             mistakes.add("Versions: value " + value + " was written once, but has " + first + " and " + version);
+        }
+        final Long other = valuesOfVersions.putIfAbsent(version, value);
+        if (other != null && other != value) {
+            mistakes.add("Versions: the values " + other + " and " + value + " both have " + version);
         }
     }
 
@@ -366,6 +384,9 @@ final class SharedMapHistory implements History {
             if (versions.containsKey(value)) {
                 lastKnown[act.key()] = value;
             }
+        } else if (failure.getCause() instanceof CancellationException) {
+            count("cancelled");
+            operations.add(Operation.unanswered(call.client(), call.calledNs(), act));
         } else if (((NotDoneException) failure.getCause()).reason() == Reason.UNKNOWN) {
             count("unknown");
             operations.add(Operation.unanswered(call.client(), call.calledNs(), act));
