@@ -397,6 +397,67 @@ class ClientTest(KeeperTest):
         self.assertRaisesRegex(ValueError, "https", totemic.Client, "http://keeper-1:7626")
 
 
+class UpdateTest(KeeperTest):
+    def write_without_pause(self) -> None:
+        is_over = threading.Event()
+        entries = self.other.map(self.name)
+
+        def write() -> None:
+            while not is_over.is_set():
+                entries.put("key", 0)
+
+        self.addCleanup(self.in_background(write).result)
+        self.addCleanup(is_over.set)
+        self.until(lambda: entries.entry("key"))
+
+    def test_threads_of_two_clients_lose_no_count(self) -> None:
+        maps = [client.map(self.name) for client in (self.client, self.other)] * 3
+
+        def count(entries: totemic.Map) -> list[int]:
+            return [entries.update("key", lambda count: count + 1, default=0).value for _ in range(10)]
+
+        with ThreadPoolExecutor(len(maps)) as pool:
+            counts = [each for of_thread in pool.map(count, maps) for each in of_thread]
+        self.assertEqual(sorted(counts), list(range(1, 61)))
+
+    def test_a_slow_function_gets_its_turn(self) -> None:
+        self.write_without_pause()
+        attempts = []
+
+        def slowly(value: int) -> int:
+            attempts.append(value)
+            time.sleep(0.3)
+            return value + 1
+
+        self.assertEqual(self.client.map(self.name).update("key", slowly).value, 1)
+        self.assertLessEqual(len(attempts), 4)
+
+    def test_a_function_that_raises_ends_its_turn(self) -> None:
+        entries = self.client.map(self.name)
+        sent: list[str] = []
+
+        def note(url: str, name: str, fields: Json, send: Send) -> Json:
+            sent.append(fields["changes"][0].get("action", name) if name == "write" else name)
+            return send()
+
+        def lose_twice(value: object) -> int:
+            if "reserve" in sent:
+                raise KeyError(value)
+            self.other.map(self.name).put("key", len(sent))
+            return -1
+
+        self.intercept(self.client, note)
+        self.assertRaises(KeyError, entries.update, "key", lose_twice)
+        self.assertIn("CHECK", sent)
+        self.assertGreater(entries.get("key"), 0)
+
+    def test_a_function_may_update_another_key(self) -> None:
+        entries = self.client.map(self.name)
+        outer = entries.update("outer", lambda none: entries.update("inner", lambda none: 1).value + 1)
+        self.assertEqual(entries.entry("outer"), outer)
+        self.assertEqual(outer.value, 2)
+
+
 class TermTest(KeeperTest):
     """A write that was called in a term is made before the successor begins, or never."""
 

@@ -45,6 +45,10 @@ _LOG = logging.getLogger("totemic")
 _VERSION = 8
 _OLDEST_VERSION = 7
 _RETRY_TIME_VERSION = 8
+_RESERVE_VERSION = 8
+# A turn delays other writers, so one lost attempt is not enough for it.
+_LOSSES_UNTIL_TURN = 2
+_TURN_MAX = 5.0
 _PAUSE = 0.1
 _HEARTBEAT_WAIT = 0.5
 # A consumer waits so long for more jobs, before it leaves the waiting to the heartbeats.
@@ -1039,6 +1043,34 @@ class _Writes:
         return not self._of_term(lock)
 
 
+class _Lines:
+    """Lets threads do a thing one at a time, in the order in which they have come. Python's locks keep no order."""
+
+    def __init__(self) -> None:
+        self._changed = threading.Condition()
+        self._threads: dict[object, deque[int]] = {}
+
+    @contextlib.contextmanager
+    def wait_in(self, name: object, deadline: float) -> Iterator[bool]:
+        """Yields whether the thread has become the first of this line in time. It may be the first already."""
+        thread = threading.get_ident()
+        with self._changed:
+            line = self._threads.setdefault(name, deque())
+            line.append(thread)
+        try:
+            with self._changed:
+                is_first = self._changed.wait_for(lambda: line[0] == thread, deadline - _now())
+            yield is_first
+        finally:
+            with self._changed:
+                line.reverse()
+                line.remove(thread)
+                line.reverse()
+                if not line:
+                    del self._threads[name]
+                self._changed.notify_all()
+
+
 class _State:
     def __init__(self, client: Client, kind: str, name: str) -> None:
         self.name = name
@@ -1178,6 +1210,51 @@ class Map(_State):
         """Like `put`, but raises `ConditionError` unless the entry is still `expected`. None expects no entry."""
         condition: _Json = {"ifExists": False} if expected is None else {"ifVersion": expected.version}
         return str(self._change({**_put(key, value, ttl, ephemeral), **condition}, fence)["version"])
+
+    def update(self, key: object, function: Callable[[Any], object], *, default: object = None) -> Entry:
+        """Replaces the value by a function of it, or of `default` if there is no entry. Returns the new entry.
+
+        If others write the entry meanwhile, the function is called again, so it should have no side effects.
+        """
+        self._attachment.check_process()
+        deadline = self._deadline()
+        with self._client._lines.wait_in((self._path, json.dumps(_to_wire(key))), deadline) as is_first:
+            if not is_first:
+                raise NotDoneError("the earlier functions on this key have not ended within the timeout")
+            current = self.entry(key)
+            losses, lost_time = 0, 0.0
+            while _now() < deadline:
+                with contextlib.ExitStack() as turn:
+                    if losses >= _LOSSES_UNTIL_TURN:
+                        current = turn.enter_context(self._reserved(key, min(1 + 3 * lost_time, _TURN_MAX), deadline))
+                    began = _now()
+                    value = function(default if current is None else current.value)
+                    if _now() >= deadline:
+                        break
+                    try:
+                        return Entry(value, self.replace(key, current, value))
+                    except ConditionError as unmet:
+                        current, losses, lost_time = unmet.current, losses + 1, _now() - began
+        raise NotDoneError(f"the timeout is over, after {losses} attempts during which others have changed the entry")
+
+    @contextlib.contextmanager
+    def _reserved(self, key: object, turn: float, deadline: float) -> Iterator[Entry | None]:
+        """Yields the entry when its other writers give way, or without that after half of the time that is left."""
+        halfway = (_now() + deadline) / 2
+        # A session has one reservation in a map.
+        with self._client._lines.wait_in(self._path, halfway) as is_first:
+            place, found = self._attachment.place, None
+            if is_first and place and place.version >= _RESERVE_VERSION:
+                fields = {"map": self.name, "key": _to_wire(key), "turnMs": round(turn * 1000)}
+                with contextlib.suppress(NotDoneError):
+                    found = self._attachment.ask("reserve", fields, halfway, place.session)
+            try:
+                yield self.entry(key) if found is None else _entry_of(next(iter(found["entries"]), None))
+            except Exception:
+                # Any write to the key ends the turn.
+                with contextlib.suppress(TotemicError):
+                    self._change({"key": _to_wire(key), "action": "CHECK"}, None)
+                raise
 
     def remove(self, key: object, *, fence: Lock | None = None) -> bool:
         """Returns whether there was an entry."""
@@ -1625,6 +1702,7 @@ class Client:
         self._timeout = timeout
         self._held: set[Lock] = set()
         self._turns: dict[str, _Turn] = {}
+        self._lines = _Lines()
         tls = _Trust(ca_file).context
         self._servers = [_Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
         attachment = self._attachment = _Attachment(self._servers, self.name, session_timeout)
