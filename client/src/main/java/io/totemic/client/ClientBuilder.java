@@ -131,7 +131,7 @@ public final class ClientBuilder {
     /**
      * Gives this application names of its own. With the prefix {@code billing/}, the queue {@code mails} is {@code
      * billing/mails} in the cluster, and so it is with maps, topics, elections and the keys of locks. A name that has
-     * the prefix already stays as it is, and {@code ../shared/rates} means {@code shared/rates}.
+     * the prefix already stays as it is, and {@code ../common/rates} means {@code common/rates}.
      *
      * @throws IllegalArgumentException if it has a blank, a comma, a quote or an asterisk
      */

@@ -21,8 +21,8 @@ final class NamePrefixTest {
         "billing/, billing/mails, billing/mails",
         "billing, billing-repeated-jobs, billing/billing-repeated-jobs",
         "billing/, /locks/order, billing//locks/order",
-        "billing/, ../shared/rates, shared/rates",
-        "'', ../shared/rates, ../shared/rates"
+        "billing/, ../common/rates, common/rates",
+        "'', ../common/rates, ../common/rates"
     })
     void shouldResolveAName(final String prefix, final String name, final String inCluster) {
         assertThat(NamePrefix.of(prefix).resolve(name)).isEqualTo(inCluster);

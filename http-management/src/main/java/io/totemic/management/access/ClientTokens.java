@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 
 /**
  * The tokens for clients, each with its rights. A line of their file is {@code TOKEN}, or for example
- * {@code TOKEN name=billing write=billing/ read=shared/ states=20}. A word that begins with {@code #} begins a comment.
+ * {@code TOKEN name=billing write=billing/ read=common/ states=20}. A word that begins with {@code #} begins a comment.
  *
  * @param mistakes why lines admit nobody; at most 20. They never quote a line, because any word may be a token
  */

@@ -155,7 +155,7 @@ final class DeclaredTest {
         final var billing = applications.start("billing", keeper + LIMITED + " prefix=billing/", Shop.class);
         final var shop = applications.start("shop", keeper + PLAIN + " prefix=shop", Shop.class);
         shop.getBean(Coordinator.class)
-                .map("../shared/rates", String.class, Long.class)
+                .map("../common/rates", String.class, Long.class)
                 .asMap()
                 .put("tea", 7L);
 
@@ -163,7 +163,7 @@ final class DeclaredTest {
         expectService(shop, "of the shop");
 
         final Coordinator limited = billing.getBean(Coordinator.class);
-        assertThat(limited.map("../shared/rates", String.class, Long.class).asMap())
+        assertThat(limited.map("../common/rates", String.class, Long.class).asMap())
                 .containsEntry("tea", 7L);
         assertThat(limited.lock("order").key()).isEqualTo("billing/order");
         awaitUntil(limited.election("closer")::isLeader);
