@@ -56,8 +56,8 @@ public interface SharedMap<K, V> extends AutoCloseable {
     /**
      * Replaces the value by a function of it, which receives nothing if there is no entry. If others write the entry at
      * the same time, the function is called again with what they have written. Completes with the new entry. The
-     * functions for one key run one after the other in this process. On a node, other writers also give way to a
-     * function that keeps losing.
+     * functions for one key run one after the other in this process, and those that wait together share one write.
+     * Other writers give way to a function that keeps losing.
      *
      * <p>This is a read followed by a write, so a later write of the same thread may be made first.
      */

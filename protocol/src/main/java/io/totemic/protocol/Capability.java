@@ -153,8 +153,8 @@ public enum Capability {
      */
     UPKEEP(41),
     /**
-     * What release 0.6 adds: queues outlast an outage of their handlers, maps sweep the fences of past locks, and the
-     * receiving end of a broken path is blamed.
+     * What release 0.6 adds: queues outlast an outage of their handlers, maps sweep the fences of past locks, calls of
+     * {@code update} share a write, and the receiving end of a broken path is blamed.
      */
     THIRD_EDITION(42);
 

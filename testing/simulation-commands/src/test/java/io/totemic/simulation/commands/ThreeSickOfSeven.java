@@ -22,7 +22,8 @@ import java.util.stream.LongStream;
 
 /**
  * A fixed scenario: node 2 loses the data frames that it sends, node 7 its long ones, and node 6 a sixth of all frames.
- * The four healthy nodes must stay together. In some seeds, node 6 accuses healthy nodes, and others adopt its JOIN.
+ * The four healthy nodes must stay together. In some seeds, node 6 takes the JOIN that excludes node 2 for a false
+ * accusation ({@code RingFormation.isFalseAccusation}). It excludes the healthy sender, and the others believe it.
  */
 final class ThreeSickOfSeven {
     private static final NodeSet HEALTHY = SimulatedCluster.nodes(1, 3, 4, 5);
