@@ -271,7 +271,8 @@ public final class FunctionLine {
                     step.function(),
                     step.change() == null ? null : new Place(version.life(), version.index() - --later));
         }
-        losses = 0;
+        // Slow functions share no round, and each would otherwise lose twice before it gets a turn.
+        losses = pass.isLate() ? Math.min(losses, LOSSES_UNTIL_TURN) : 0;
         beginAgain(false);
     }
 

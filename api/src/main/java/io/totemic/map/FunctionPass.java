@@ -98,6 +98,10 @@ final class FunctionPass {
         return !steps.isEmpty();
     }
 
+    synchronized boolean isLate() {
+        return isLate;
+    }
+
     synchronized boolean isAt(final KeyFunction<?> function) {
         return function.equals(current);
     }

@@ -4,24 +4,27 @@
  */
 package io.totemic.map;
 
-import org.junit.jupiter.api.Test;
-import io.totemic.map.data.Condition;
-import java.util.concurrent.CompletionException;
-import io.totemic.map.data.Change;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.totemic.map.data.Bytes;
-import java.util.ArrayList;
-import java.util.function.Supplier;
-import java.util.concurrent.Executor;
-import io.totemic.map.data.Stored;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Optional;
-import java.util.List;
-import java.util.Deque;
-import java.util.concurrent.CompletableFuture;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
+import io.totemic.map.data.Condition;
+import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 final class FunctionLineTest {
     private static final Bytes KEY = bytesOf(0);
 
@@ -39,7 +42,8 @@ final class FunctionLineTest {
         }
 
         @Override
-        public FunctionLine.Attempt write(final Change change, final List<KeyFunction<?>> writers, final int spareRevisions) {
+        public FunctionLine.Attempt write(
+                final Change change, final List<KeyFunction<?>> writers, final int spareRevisions) {
             writes.add(change);
             return this;
         }
@@ -90,14 +94,18 @@ final class FunctionLineTest {
         }
 
         private Call(final int added, final Runnable meanwhile) {
-            function = new KeyFunction<>(entry -> {
-                meanwhile.run();
-                final int sum = entry.value().content()[0] + added;
-                if (added == 0) {
-                    throw new IllegalStateException("saw " + sum);
-                }
-                return new Decision<>(Change.of(KEY, Condition.ANY, Change.Action.PUT, bytesOf(sum)), version -> sum);
-            }, Optional.empty(), this);
+            function = new KeyFunction<>(
+                    entry -> {
+                        meanwhile.run();
+                        final int sum = entry.value().content()[0] + added;
+                        if (added == 0) {
+                            throw new IllegalStateException("saw " + sum);
+                        }
+                        return new Decision<>(
+                                Change.of(KEY, Condition.ANY, Change.Action.PUT, bytesOf(sum)), version -> sum);
+                    },
+                    Optional.empty(),
+                    this);
             line.add(function);
         }
 
@@ -120,7 +128,8 @@ final class FunctionLineTest {
         }
 
         private Reason refusal() {
-            return result.handle((sum, failure) -> ((NotDoneException) failure).reason()).getNow(null);
+            return result.handle((sum, failure) -> ((NotDoneException) failure).reason())
+                    .getNow(null);
         }
     }
 
@@ -209,5 +218,22 @@ final class FunctionLineTest {
         runOn(11);
         confirm();
         assertThat(slow.result).isCompletedWithValue(13);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldGoOnTakingTurnsOnlyWhileItsFunctionsAreSlow(final boolean isSlow) {
+        new Call(1, () -> List.copyOf(isSlow ? timers : List.<Runnable>of()).forEach(Runnable::run));
+        new Call(2);
+        for (int value = 10; value < 12; value++) {
+            runOn(value);
+            line.onUnmet();
+        }
+        assertThat(line.wantsTurn()).isTrue();
+
+        runOn(12);
+        confirm();
+
+        assertThat(line.wantsTurn()).isEqualTo(isSlow);
     }
 }
