@@ -432,6 +432,30 @@ class UpdateTest(KeeperTest):
         self.assertEqual(self.client.map(self.name).update("key", slowly).value, 1)
         self.assertLessEqual(len(attempts), 4)
 
+    def test_slow_functions_do_not_each_wait_for_two_losses(self) -> None:
+        self.write_without_pause()
+        attempts = []
+
+        def slowly(value: int) -> int:
+            attempts.append(value)
+            time.sleep(0.1)
+            return value + 1
+
+        entries = self.client.map(self.name)
+        with ThreadPoolExecutor(8) as pool:
+            list(pool.map(lambda _: entries.update("key", slowly), range(8)))
+        self.assertLess(len(attempts), 3 * 8)
+
+    def test_a_function_gets_a_copy_of_the_default(self) -> None:
+        default: list[int] = []
+
+        def extend(numbers: list[int]) -> list[int]:
+            numbers.append(1)
+            return numbers
+
+        self.assertEqual(self.client.map(self.name).update("key", extend, default=default).value, [1])
+        self.assertEqual(default, [])
+
     def test_a_function_that_raises_ends_its_turn(self) -> None:
         entries = self.client.map(self.name)
         sent: list[str] = []

@@ -14,6 +14,7 @@ from __future__ import annotations
 
 import base64
 import contextlib
+import copy
 import enum
 import http.client
 import inspect
@@ -49,6 +50,7 @@ _RESERVE_VERSION = 8
 # A turn delays other writers, so one lost attempt is not enough for it.
 _LOSSES_UNTIL_TURN = 2
 _TURN_MAX = 5.0
+_SLOW_FUNCTION = 0.02
 _PAUSE = 0.1
 _HEARTBEAT_WAIT = 0.5
 # A consumer waits so long for more jobs, before it leaves the waiting to the heartbeats.
@@ -1043,31 +1045,39 @@ class _Writes:
         return not self._of_term(lock)
 
 
+@dataclass(eq=False)
+class _Line:
+    threads: deque[int] = field(default_factory=deque)
+    # How long the last function has taken that needed a turn at the key.
+    function_time: float = 0.0
+
+
 class _Lines:
     """Lets threads do a thing one at a time, in the order in which they have come. Python's locks keep no order."""
 
     def __init__(self) -> None:
         self._changed = threading.Condition()
-        self._threads: dict[object, deque[int]] = {}
+        self._lines: dict[object, _Line] = {}
 
     @contextlib.contextmanager
-    def wait_in(self, name: object, deadline: float) -> Iterator[bool]:
-        """Yields whether the thread has become the first of this line in time. It may be the first already."""
+    def wait_in(self, name: object, deadline: float) -> Iterator[_Line | None]:
+        """Yields the line when the thread is its first, which it may be already, or None at the deadline."""
         thread = threading.get_ident()
         with self._changed:
-            line = self._threads.setdefault(name, deque())
-            line.append(thread)
+            line = self._lines.setdefault(name, _Line())
+            line.threads.append(thread)
         try:
             with self._changed:
-                is_first = self._changed.wait_for(lambda: line[0] == thread, deadline - _now())
-            yield is_first
+                is_first = self._changed.wait_for(lambda: line.threads[0] == thread, deadline - _now())
+            yield line if is_first else None
         finally:
             with self._changed:
-                line.reverse()
-                line.remove(thread)
-                line.reverse()
-                if not line:
-                    del self._threads[name]
+                # A nested call gives up its own place, which is the later one.
+                line.threads.reverse()
+                line.threads.remove(thread)
+                line.threads.reverse()
+                if not line.threads:
+                    del self._lines[name]
                 self._changed.notify_all()
 
 
@@ -1218,33 +1228,40 @@ class Map(_State):
         """
         self._attachment.check_process()
         deadline = self._deadline()
-        with self._client._lines.wait_in((self._path, json.dumps(_to_wire(key))), deadline) as is_first:
-            if not is_first:
+        name = (self._path, json.dumps(_to_wire(key)))
+        with self._client._lines.wait_in(name, deadline) as line, contextlib.ExitStack() as turn:
+            if line is None:
                 raise NotDoneError("the earlier functions on this key have not ended within the timeout")
             current = self.entry(key)
-            losses, lost_time = 0, 0.0
+            losses, turn_end = 0, -math.inf
             while _now() < deadline:
-                with contextlib.ExitStack() as turn:
-                    if losses >= _LOSSES_UNTIL_TURN:
-                        current = turn.enter_context(self._reserved(key, min(1 + 3 * lost_time, _TURN_MAX), deadline))
-                    began = _now()
-                    value = function(default if current is None else current.value)
-                    if _now() >= deadline:
-                        break
-                    try:
-                        return Entry(value, self.replace(key, current, value))
-                    except ConditionError as unmet:
-                        current, losses, lost_time = unmet.current, losses + 1, _now() - began
-        raise NotDoneError(f"the timeout is over, after {losses} attempts during which others have changed the entry")
+                # Each of many slow functions would waste two attempts before it asks for a turn.
+                needs_turn = losses >= _LOSSES_UNTIL_TURN or line.function_time > _SLOW_FUNCTION
+                if needs_turn and _now() >= turn_end:
+                    turn.close()
+                    length = min(1 + 3 * line.function_time, _TURN_MAX)
+                    current = turn.enter_context(self._reserved(key, length, deadline))
+                    turn_end = _now() + length
+                began = _now()
+                value = function(copy.deepcopy(default) if current is None else current.value)
+                if needs_turn or losses + 1 == _LOSSES_UNTIL_TURN:
+                    line.function_time = _now() - began
+                if _now() >= deadline:
+                    break
+                try:
+                    return Entry(value, self.replace(key, current, value))
+                except ConditionError as unmet:
+                    current, losses = unmet.current, losses + 1
+        raise NotDoneError(f"the timeout is over, after {losses} attempts that others have overtaken")
 
     @contextlib.contextmanager
     def _reserved(self, key: object, turn: float, deadline: float) -> Iterator[Entry | None]:
         """Yields the entry when its other writers give way, or without that after half of the time that is left."""
         halfway = (_now() + deadline) / 2
         # A session has one reservation in a map.
-        with self._client._lines.wait_in(self._path, halfway) as is_first:
+        with self._client._lines.wait_in(self._path, halfway) as line:
             place, found = self._attachment.place, None
-            if is_first and place and place.version >= _RESERVE_VERSION:
+            if line and place and place.version >= _RESERVE_VERSION:
                 fields = {"map": self.name, "key": _to_wire(key), "turnMs": round(turn * 1000)}
                 with contextlib.suppress(NotDoneError):
                     found = self._attachment.ask("reserve", fields, halfway, place.session)
