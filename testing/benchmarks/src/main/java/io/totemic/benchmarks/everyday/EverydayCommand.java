@@ -58,7 +58,7 @@ public final class EverydayCommand extends Scenario {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "90",
+            defaultValue = "240",
             description = "Most seconds of load on each system before the first row; by default ${DEFAULT-VALUE}.")
     private double warmUpS;
 

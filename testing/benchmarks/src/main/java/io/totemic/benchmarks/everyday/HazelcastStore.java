@@ -20,8 +20,10 @@ final class HazelcastStore implements Store {
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
 
     HazelcastStore(final Site site) {
-        final Config config = new Config().setProperty("hazelcast.phone.home.enabled", "false");
-        config.getCPSubsystemConfig().setCPMemberCount(site.addresses().size());
+        // The class for this setting has an annotation that javac warns of, because its jar is missing.
+        final Config config = Config.loadFromString("hazelcast: {cp-subsystem: {cp-member-count: %d}}"
+                        .formatted(site.addresses().size()))
+                .setProperty("hazelcast.phone.home.enabled", "false");
         config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface(site.address());
         final JoinConfig join = config.getNetworkConfig().getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
