@@ -184,7 +184,8 @@ class CongestionTest {
         final boolean isSender = cluster.seed() % 2 == 0;
         cluster.loseLongData(isSender ? nodes(3) : nodes(1, 2), isSender ? nodes(1, 2) : nodes(3), 400);
 
-        cluster.act(new Action.Send(NodeId.of(isSender ? 3 : 1), 1, 1000)).runFor(Duration.ofSeconds(15));
+        // The lengths are drawn, so a single message may be short enough to pass.
+        cluster.act(new Action.Send(NodeId.of(isSender ? 3 : 1), 10, 1000)).runFor(Duration.ofSeconds(15));
 
         cluster.expectMembers(cluster.all(), 1, 2, 3);
         assertThat(sickNodesOf(1)).containsExactly(new SickNode(NodeId.of(3), Symptom.DATA_LOST));
