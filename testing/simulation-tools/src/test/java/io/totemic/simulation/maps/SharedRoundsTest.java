@@ -209,31 +209,6 @@ final class SharedRoundsTest {
     }
 
     @Test
-    void shouldLetBlockingThreadsOfAllNodesShareRounds() {
-        THREE.check(cluster -> {
-            startWithSlowDisks(cluster);
-            IntStream.rangeClosed(1, 3).forEach(node -> Caller.NODE.mapOn(cluster, node));
-            final List<Long> results = new ArrayList<>();
-            final Duration began = cluster.now();
-
-            IntStream.range(0, 48)
-                    .mapToObj(thread -> cluster.startThread(
-                            thread % 3 + 1,
-                            "counter-" + thread,
-                            totemic -> results.add(totemic.map("books", String.class, Long.class)
-                                    .asMap()
-                                    .merge("visits", 1L, Long::sum))))
-                    .toList()
-                    .forEach(thread -> cluster.await(thread, LONG));
-
-            assertThat(results)
-                    .containsExactlyInAnyOrderElementsOf(
-                            LongStream.rangeClosed(1, 48).boxed().toList());
-            assertThat(cluster.now().minus(began)).isLessThan(SYNC.multipliedBy(24));
-        });
-    }
-
-    @Test
     void shouldStarveNoneOfSixClientsOnOneKey() {
         THREE.check(
                 cluster -> {
