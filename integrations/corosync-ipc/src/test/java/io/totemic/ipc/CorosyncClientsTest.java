@@ -28,6 +28,7 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -318,8 +319,10 @@ class CorosyncClientsTest {
 
     private static SocketChannel open(final byte[] request) throws Exception {
         final Path socket = toolSocket();
-        Waits.awaitUntil(() -> Files.exists(socket));
-        final SocketChannel node = SocketChannel.open(UnixDomainSocketAddress.of(socket));
+        // The file exists a moment before the node listens.
+        final SocketChannel node = Waits.within(Duration.ofMinutes(1))
+                .ignoreExceptionsInstanceOf(SocketException.class)
+                .until(() -> SocketChannel.open(UnixDomainSocketAddress.of(socket)), SocketChannel::isConnected);
         node.write(ByteBuffer.wrap(request));
         return node;
     }
