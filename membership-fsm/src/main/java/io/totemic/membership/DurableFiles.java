@@ -4,6 +4,7 @@
  */
 package io.totemic.membership;
 
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,10 +17,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Files of mode 0600 in the file system. New content is written to a second file, which is synced and renamed. If there
@@ -61,7 +59,7 @@ record DurableFiles(Path directory) implements StateFiles {
             }
             writeTo(directory.resolve(name), content, StandardOpenOption.WRITE);
         }
-        syncDirectory();
+        PrivateFiles.syncDirectory(directory);
     }
 
     private static boolean fitsInPlace(final Path file, final byte[] content) throws IOException {
@@ -71,10 +69,7 @@ record DurableFiles(Path directory) implements StateFiles {
     }
 
     private static void writeTo(final Path file, final byte[] content, final OpenOption mode) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file,
-                Set.copyOf(List.of(mode, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+        try (FileChannel channel = PrivateFiles.open(file, mode, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             final ByteBuffer bytes = ByteBuffer.wrap(content);
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
@@ -88,13 +83,7 @@ record DurableFiles(Path directory) implements StateFiles {
     public void rename(final String name, final String newName) throws IOException {
         if (Files.exists(directory.resolve(name))) {
             Files.move(directory.resolve(name), directory.resolve(newName), StandardCopyOption.ATOMIC_MOVE);
-            syncDirectory();
-        }
-    }
-
-    private void syncDirectory() throws IOException {
-        try (FileChannel parent = FileChannel.open(directory, StandardOpenOption.READ)) {
-            parent.force(true);
+            PrivateFiles.syncDirectory(directory);
         }
     }
 

@@ -33,7 +33,9 @@ public final class LinkSettings {
         final WindowRule wanted = WindowRule.of(config.totem().maxMessages(), frameBytes);
         final int grantedBytes = ReceiveBuffer.grantedBytes(wanted.windowBytes());
         final WindowRule window = WindowRule.of(config.totem().maxMessages(), frameBytes, grantedBytes);
-        if (window.visitBytes() < wanted.visitBytes()) {
+        // Other systems are for development, where full speed does not matter.
+        if (window.visitBytes() < wanted.visitBytes()
+                && System.getProperty("os.name").equals("Linux")) {
             LOG.warn(
                     "The kernel buffers at most {} received bytes for a socket, {} are needed: this node sends at most"
                             + " {} bytes per token visit. Set net.core.rmem_max to {} or more on all nodes for full"

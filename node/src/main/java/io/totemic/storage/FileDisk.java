@@ -5,6 +5,7 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.files.PrivateFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,9 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Executor;
 
 /** A directory of the file system. It is created with its first file, and only its owner can read that. */
@@ -57,10 +56,8 @@ public final class FileDisk implements Disk {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
         }
-        return new OpenFile(FileChannel.open(
-                directory.resolve(name),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
+        return new OpenFile(PrivateFiles.open(
+                directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
     @Override
@@ -76,11 +73,8 @@ public final class FileDisk implements Disk {
     @Override
     public void syncDirectory() throws IOException {
         // The directory itself may be new.
-        for (final Path each : List.of(directory, directory.getParent())) {
-            try (FileChannel channel = FileChannel.open(each, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
-        }
+        PrivateFiles.syncDirectory(directory);
+        PrivateFiles.syncDirectory(directory.getParent());
     }
 
     @Override

@@ -5,6 +5,7 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.files.PrivateFiles;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,10 +41,8 @@ public final class StateLock implements AutoCloseable {
         FileChannel channel = null;
         boolean isTaken = false;
         try {
-            channel = FileChannel.open(
-                    path,
-                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            channel = PrivateFiles.open(
+                    path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
             isTaken = channel.tryLock() != null;
             return isTaken ? Optional.of(new StateLock(path, channel)) : Optional.empty();
         } finally {

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.keys;
 
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
 
 /** Creates the file with the key of a cluster. */
 public final class KeyFile {
@@ -60,10 +60,7 @@ public final class KeyFile {
 
     private static FileChannel open(final Path file) throws IOException {
         try {
-            return FileChannel.open(
-                    file,
-                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            return PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
         } catch (final IOException notMade) {
             throw new Failure(NOT_CREATED, notMade);
         }
@@ -71,7 +68,9 @@ public final class KeyFile {
 
     private static void protect(final Path file) throws IOException {
         try {
-            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+            if (PrivateFiles.hasModes(file)) {
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));
+            }
         } catch (final IOException notChanged) {
             throw new Failure(NOT_PROTECTED, notChanged);
         }

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.recorder;
 
+import io.totemic.files.PrivateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 
 /**
@@ -70,8 +70,8 @@ final class RecorderFile implements AutoCloseable {
         }
         final long startedMs = began.toEpochMilli();
         final Path file = KeptLives.next(directory, PREFIX + node + "_", startedMs);
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        final FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        final FileChannel channel = PrivateFiles.open(
+                file, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
             channel.lock();
             final OutputStream out = Channels.newOutputStream(channel);

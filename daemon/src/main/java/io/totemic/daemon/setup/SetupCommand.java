@@ -8,6 +8,7 @@ import io.totemic.client.wire.ClientFolder;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.KeySource;
 import io.totemic.daemon.keys.KeyFile;
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -127,12 +128,12 @@ public final class SetupCommand implements Callable<Integer> {
         final boolean isNew = !Files.exists(directory, LinkOption.NOFOLLOW_LINKS);
         if (isNew) {
             Files.createDirectories(directory.toAbsolutePath().getParent());
-            WholeFile.createFolder(directory);
+            PrivateFiles.createDirectory(directory);
         } else if (!isEmptyFolder(directory)) {
             throw new IllegalArgumentException(directory + " exists already, and is left as it is. For new"
                     + " certificates or tokens, use totemic renew; for another cluster, give --directory");
         }
-        WholeFile.createFolder(folders.authority());
+        PrivateFiles.createDirectory(folders.authority());
         return isNew;
     }
 
@@ -155,10 +156,10 @@ public final class SetupCommand implements Callable<Integer> {
         final String ofOperators = writeUsers(folders.operators(), hosts, trusted);
         final byte[] clusterKey = new byte[KEY_BYTES];
         new SecureRandom().nextBytes(clusterKey);
-        WholeFile.createFolder(folders.allHosts());
+        PrivateFiles.createDirectory(folders.allHosts());
         for (final String each : hosts) {
             final HostFolder host = folders.host(each);
-            WholeFile.createFolder(host.path());
+            PrivateFiles.createDirectory(host.path());
             WholeFile.write(host.config(), config, WholeFile.PUBLIC);
             KeyFile.create(host.clusterKey(), clusterKey);
             // Keepers on one machine must not take each other's port.
@@ -174,7 +175,7 @@ public final class SetupCommand implements Callable<Integer> {
     private String writeUsers(final ClientFolder users, final List<String> hosts, final String trusted)
             throws IOException {
         final String token = TokenChange.newToken() + "\n";
-        WholeFile.createFolder(users.path());
+        PrivateFiles.createDirectory(users.path());
         WholeFile.write(
                 users.serversFile(),
                 hosts.stream()

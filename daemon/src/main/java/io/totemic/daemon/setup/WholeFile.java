@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.setup;
 
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -33,14 +34,8 @@ final class WholeFile {
                 Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
                 channel.force(true);
             }
-            final PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
-            if (Files.exists(file)) {
-                final PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class);
-                view.setOwner(old.owner());
-                view.setGroup(old.group());
-                view.setPermissions(old.permissions());
-            } else {
-                view.setPermissions(PosixFilePermissions.fromString(mode));
+            if (PrivateFiles.hasModes(file)) {
+                setAccess(next, file, mode);
             }
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
@@ -48,9 +43,15 @@ final class WholeFile {
         }
     }
 
-    /** Creates a folder that only its owner can enter; fails if it exists. */
-    static Path createFolder(final Path folder) throws IOException {
-        return Files.createDirectory(
-                folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    private static void setAccess(final Path next, final Path replaced, final String mode) throws IOException {
+        final PosixFileAttributeView view = Files.getFileAttributeView(next, PosixFileAttributeView.class);
+        if (Files.exists(replaced)) {
+            final PosixFileAttributes old = Files.readAttributes(replaced, PosixFileAttributes.class);
+            view.setOwner(old.owner());
+            view.setGroup(old.group());
+            view.setPermissions(old.permissions());
+        } else {
+            view.setPermissions(PosixFilePermissions.fromString(mode));
+        }
     }
 }

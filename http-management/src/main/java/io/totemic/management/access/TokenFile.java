@@ -6,6 +6,7 @@ package io.totemic.management.access;
 
 import io.totemic.client.wire.SavedText;
 import io.totemic.client.wire.TokenLine;
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +45,8 @@ final class TokenFile {
     static String textOf(final Path file) {
         try {
             // The group may read it, because that is how Kubernetes gives secrets to users other than root.
-            final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(file);
+            final Set<PosixFilePermission> mode =
+                    PrivateFiles.hasModes(file) ? Files.getPosixFilePermissions(file) : Set.of();
             if (mode.contains(PosixFilePermission.OTHERS_READ) || mode.contains(PosixFilePermission.OTHERS_WRITE)) {
                 throw new UnusableFileException(
                         file,

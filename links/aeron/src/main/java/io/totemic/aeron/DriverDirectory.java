@@ -63,7 +63,7 @@ final class DriverDirectory {
 
     /** A directory that does not exist yet, in a place with enough space; {@link #release} removes it. */
     Path claim(final AeronLinkSettings settings) {
-        final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        final Path temporary = temporary();
         Path parent = settings.driverDirectory().orElseGet(() -> defaultParent(settings));
         removeLeftovers(parent);
         final long free = freeBytes.applyAsLong(parent);
@@ -81,13 +81,17 @@ final class DriverDirectory {
         return claimIn(parent, settings.self());
     }
 
+    private static Path temporary() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
     /**
      * A service has a directory in which no other user has a say. It shares its space with the system, so some is left.
      */
     private Path defaultParent(final AeronLinkSettings settings) {
         final String own = System.getProperty(SharedFolder.RUN_DIRECTORY_PROPERTY);
         if (own == null) {
-            return SHARED_MEMORY;
+            return Files.isDirectory(SHARED_MEMORY) ? SHARED_MEMORY : temporary();
         }
         try {
             Files.setPosixFilePermissions(

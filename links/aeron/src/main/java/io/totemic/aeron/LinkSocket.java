@@ -187,7 +187,7 @@ final class LinkSocket implements AutoCloseable {
             LinuxSocketOptions.joinSegments(opened);
         }
         ReceiveBuffer.set(opened, settings.receiveBufferBytes());
-        opened.setOption(StandardSocketOptions.SO_SNDBUF, settings.sendBufferBytes());
+        ReceiveBuffer.askFor(opened, StandardSocketOptions.SO_SNDBUF, settings.sendBufferBytes());
     }
 
     /** See {@link GroupSocket#receiveOlderBuilds}. A failure is counted, and the next call tries again. */

@@ -80,8 +80,12 @@ final class WillKeeper {
         this.onKept = onKept;
     }
 
-    /** Starts a helper with the first of these shells that exists, or warns. */
+    /** Starts a helper with the first of these shells that exists, or warns. Windows is not expected to have one. */
     void start(final List<String> shells) {
+        if (System.getProperty("os.name").startsWith("Windows")) {
+            onKept.accept(false);
+            return;
+        }
         shells.stream()
                 .filter(path -> new File(path).canExecute())
                 .findFirst()

@@ -54,7 +54,7 @@ final class ArchitectureRules {
     private static final Set<String> PLAIN_VALUES =
             Set.of(".replicated.Place", ".queue.Submission", ".queue.DeadJob$Cause");
 
-    private static final List<String> EVERYWHERE = List.of("annotation", "log", "threads", "protocol");
+    private static final List<String> EVERYWHERE = List.of("annotation", "log", "threads", "files", "protocol");
 
     /** Module packages from the bottom up, each with the modules that it may use. */
     private static final Map<String, List<String>> ARROWS = arrows();

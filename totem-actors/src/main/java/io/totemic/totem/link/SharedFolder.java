@@ -4,6 +4,7 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.files.PrivateFiles;
 import io.totemic.log.NodeLoggers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -14,7 +15,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,12 +40,7 @@ public final class SharedFolder {
      * @throws IOException also if anything has that name already
      */
     public static void createPrivate(final Path directory) throws IOException {
-        if (directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectory(
-                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectory(directory);
-        }
+        PrivateFiles.createDirectory(directory);
     }
 
     /** Whether this entry exists, is not a link, and belongs to the user of this process. */

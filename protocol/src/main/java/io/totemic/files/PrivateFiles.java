@@ -1,0 +1,57 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.files;
+
+import io.totemic.annotation.InternalApi;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.OpenOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The two things that Totemic asks of a file system and that Windows lacks: modes, and directories that can be synced.
+ * On Windows, a file has the access rights of its folder.
+ */
+@InternalApi
+public final class PrivateFiles {
+
+    private PrivateFiles() {}
+
+    /** Whether the file system of this path has the modes of POSIX. */
+    public static boolean hasModes(final Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** Opens a file. If that creates it, only its owner can read and write it. */
+    public static FileChannel open(final Path file, final OpenOption... options) throws IOException {
+        return FileChannel.open(file, Set.copyOf(List.of(options)), mode(file, "rw-------"));
+    }
+
+    /** Creates a directory that no other user can enter, and fails if anything has that name already. */
+    public static Path createDirectory(final Path directory) throws IOException {
+        return Files.createDirectory(directory, mode(directory, "rwx------"));
+    }
+
+    private static FileAttribute<?>[] mode(final Path path, final String mode) {
+        return hasModes(path)
+                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}
+                : new FileAttribute<?>[0];
+    }
+
+    /** Makes the names in a directory durable. Does nothing on Windows, where a directory cannot be opened. */
+    public static void syncDirectory(final Path directory) throws IOException {
+        if (hasModes(directory)) {
+            try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+                channel.force(true);
+            }
+        }
+    }
+}

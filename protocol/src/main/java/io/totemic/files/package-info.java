@@ -1,0 +1,6 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+/** Files on systems with and without the modes of POSIX. Internal. */
+package io.totemic.files;
