@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 public final class CronTimes {
 
     private static final int CRONTAB_FIELDS = 5;
+    private static final int HOURS_OF_DAY = 24;
 
     /** A date falls on a given day of the week again within 40 years, even 29 February across the year 2100. */
     private static final int YEARS_SEARCHED = 41;
@@ -38,16 +39,13 @@ public final class CronTimes {
     private final long hours;
     private final long months;
     private final Predicate<LocalDate> days;
-    private final boolean isEachHour;
 
     private CronTimes(final List<String> fields) {
         final boolean isCrontab = fields.size() == CRONTAB_FIELDS;
         final Iterator<String> next = fields.iterator();
         seconds = CronField.SECOND.bitsOf(isCrontab ? "0" : next.next(), isCrontab);
         minutes = CronField.MINUTE.bitsOf(next.next(), isCrontab);
-        final String hour = next.next();
-        hours = CronField.HOUR.bitsOf(hour, isCrontab);
-        isEachHour = hour.equals("*");
+        hours = CronField.HOUR.bitsOf(next.next(), isCrontab);
         final String day = next.next();
         months = CronField.MONTH.bitsOf(next.next(), isCrontab);
         days = isCrontab ? CronDays.ofCrontab(day, next.next()) : CronDays.ofSpring(day, next.next());
@@ -74,9 +72,9 @@ public final class CronTimes {
         return times;
     }
 
-    /** Whether the field of the hour is a star. */
+    /** Whether the expression allows all hours of a day, however it spells them. */
     public boolean isEachHour() {
-        return isEachHour;
+        return Long.bitCount(hours) == HOURS_OF_DAY;
     }
 
     /** The first time after this one. */
