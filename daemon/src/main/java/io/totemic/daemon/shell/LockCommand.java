@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
         exitCodeListHeading = "%nExit status, unless it is that of the command:%n",
         exitCodeList = {
             "2:an option is wrong",
-            "69:no server serves this client, or the cluster cannot grant locks",
+            "69:no server serves this client, the cluster cannot grant locks, or this host cannot guard a command",
             "75:others have held the lock for the whole wait",
             "76:the lock was lost, and the command was stopped"
         })

@@ -6,10 +6,11 @@ package io.totemic.daemon.supervise;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -22,7 +23,10 @@ public record Guard(Process process, Path directory, String mark) {
 
     private static final String GATE = "gate";
 
-    /** Processes that have left the group are found by the mark in their environment. */
+    /**
+     * Processes that have left the group are found by the mark in their environment. The script uses only options that
+     * BusyBox has too.
+     */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM
             limit=()
@@ -38,8 +42,9 @@ public record Guard(Process process, Path directory, String mark) {
             done
             rm -rf "$1"
             if [ "$guarded" = unknown ]; then
-                for id in $(find /proc/[0-9]*/fd -lname "*/${1##*/}/gate*" | cut -d/ -f3); do
-                    kill -s KILL -- "-$id" "$id"
+                printf '%s\\n' /proc/[0-9]*/fd/* | xargs ls -ld | grep -F "/${1##*/}/gate" | while read -r link; do
+                    id=${link#*/proc/}
+                    kill -s KILL -- "-${id%%/*}" "${id%%/*}"
                 done
             elif [ -n "$guarded" ]; then
                 kill -s KILL -- "-$guarded"
@@ -56,9 +61,33 @@ public record Guard(Process process, Path directory, String mark) {
     private static final long TICK_MS = 10;
     private static final long ENDED_WITHIN_S = 10;
 
-    /** Starts a guard that has no deadline yet. It also kills each process that has {@link #mark} as a variable. */
-    public static Guard start(final String command) throws IOException {
-        final Path directory = Files.createTempDirectory("totemic-" + command + "-");
+    /**
+     * Starts a guard that has no deadline yet. It also kills each process that has {@link #mark} as a variable.
+     *
+     * @throws IllegalStateException if this host cannot have one
+     */
+    public static Guard start(final String command) {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new IllegalStateException("this command needs Linux, where it can follow all processes of a command");
+        }
+        final Path parent = Optional.ofNullable(System.getenv("TMPDIR"))
+                .filter(folder -> !folder.isEmpty())
+                .map(Path::of)
+                .filter(Files::isWritable)
+                .orElse(Path.of(System.getProperty("java.io.tmpdir")));
+        try {
+            return start(command, parent, System.getenv("PATH"));
+        } catch (final FileSystemException unwritable) {
+            throw new IllegalStateException(
+                    "no folder can be created in " + parent + ": set TMPDIR to one that is writable", unwritable);
+        } catch (final IOException unstarted) {
+            throw new IllegalStateException("this command needs setsid and bash: " + unstarted.getMessage(), unstarted);
+        }
+    }
+
+    /** The guard looks for its programs in {@code path}, which may be null. */
+    static Guard start(final String command, final Path parent, final String path) throws IOException {
+        final Path directory = Files.createTempDirectory(parent.toAbsolutePath(), "totemic-" + command + "-");
         Files.createFile(directory.resolve(GATE));
         final String mark = "UNDER_TOTEMIC_LOCK_" + UUID.randomUUID().toString().replace("-", "");
         // In a session of its own, so that Ctrl-Z does not reach it.
@@ -67,7 +96,8 @@ public record Guard(Process process, Path directory, String mark) {
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         // Variables such as TMOUT and SHELLOPTS would change what the script does.
-        builder.environment().keySet().retainAll(Set.of("PATH"));
+        builder.environment().clear();
+        Optional.ofNullable(path).ifPresent(folders -> builder.environment().put("PATH", folders));
         return new Guard(builder.start(), directory, mark);
     }
 

@@ -31,6 +31,7 @@ import picocli.CommandLine.Parameters;
             " 0:ended by a signal, after the command was stopped",
             " 2:an option is wrong, or there is no such command",
             "15:the command failed and may not be restarted again, or was unhealthy and may not be restarted",
+            "69:this is not Linux, or no temporary folder is writable",
             " *:that of the command, if it has ended and is not restarted"
         })
 public final class SuperviseCommand implements Callable<Integer> {

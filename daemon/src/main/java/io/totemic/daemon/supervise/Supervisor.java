@@ -26,6 +26,7 @@ import java.util.function.IntConsumer;
  * Runs a command as {@link Supervision} decides. One thread does everything; the others put their news into its queue.
  */
 final class Supervisor {
+    private static final int UNAVAILABLE = 69;
 
     /** How often ended processes are looked for while the command is being stopped. */
     private static final long STOPPING_LOOK_NS = TimeUnit.MILLISECONDS.toNanos(10);
@@ -78,7 +79,12 @@ final class Supervisor {
     /** Returns the exit status when the supervision has ended. No process of the command is left then. */
     int run() throws IOException, InterruptedException {
         try {
-            guard = Guard.start("supervise");
+            try {
+                guard = Guard.start("supervise");
+            } catch (final IllegalStateException unfit) {
+                log.println("totemic supervise: " + unfit.getMessage());
+                return UNAVAILABLE;
+            }
             try {
                 supervise(guard.directory());
             } finally {
