@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.Security;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -54,13 +55,18 @@ public final class TlsSocket {
         final SSLSocket socket = (SSLSocket) tls.createSocket(tcp, host, port, true);
         // The JDK finds no certificate right for a name with an underscore. It still checks the issuer.
         final boolean isCheckedByJdk = !host.contains("_");
-        (isCheckedByJdk ? checkingNames(socket) : socket).startHandshake();
         try {
+            (isCheckedByJdk ? checkingNames(socket) : socket).startHandshake();
             if (!isCheckedByJdk) {
                 checkExactName((X509Certificate) socket.getSession().getPeerCertificates()[0], host);
             }
         } catch (final CertificateException wrong) {
             throw new SSLException(wrong);
+        } catch (final SSLException refused) {
+            if (Security.getProviders("KeyAgreement.ECDH") == null) {
+                throw new SSLException("this Java has no elliptic curves: add the module jdk.crypto.ec to it", refused);
+            }
+            throw refused;
         }
         return socket;
     }
