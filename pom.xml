@@ -92,6 +92,7 @@
     <enforcer.skip>true</enforcer.skip>
     <!-- JVMs for the tests of a module that the rest of the build waits for. The other tiers measure times, in one. -->
     <totemic.forks>2</totemic.forks>
+    <totemic.lacks-linux>false</totemic.lacks-linux>
     <!-- Short tests end before the optimising compiler would pay. Modules that simulate use it in the other tiers. -->
     <totemic.compiler.level>1</totemic.compiler.level>
     <totemic.simulation.level>1</totemic.simulation.level>
@@ -539,6 +540,12 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- On macOS and Windows, the modules that exist for Linux skip their tests. -->
+    <profile>
+      <id>without-linux</id>
+      <activation><os><name>!Linux</name></os></activation>
+      <properties><totemic.lacks-linux>true</totemic.lacks-linux></properties>
     </profile>
     <!-- Only compiles and packs, as the launcher does on first use; with -Dmaven.test.skip. -->
     <profile>

@@ -15,6 +15,7 @@
     <module.name>io.totemic.daemon</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
     <forkCount>${totemic.forks}</forkCount>
+    <skipTests>${totemic.lacks-linux}</skipTests>
   </properties>
 
   <dependencies>

@@ -13,11 +13,19 @@
   <description>Lists the modules that a plain mvn verify leaves out, because no other module needs them.</description>
 
   <modules>
-    <module>../packaging</module>
     <module>architecture</module>
     <module>system-tests</module>
     <module>benchmarks</module>
     <module>tla</module>
     <module>fuzz</module>
   </modules>
+
+  <profiles>
+    <!-- The packages are for Linux, and are built with its gzip and ln. -->
+    <profile>
+      <id>packages</id>
+      <activation><os><name>Linux</name></os></activation>
+      <modules><module>../packaging</module></modules>
+    </profile>
+  </profiles>
 </project>

@@ -15,6 +15,7 @@
   <properties>
     <module.name>io.totemic.ipc</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <skipTests>${totemic.lacks-linux}</skipTests>
   </properties>
 
   <dependencies>

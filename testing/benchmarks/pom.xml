@@ -22,6 +22,10 @@
     </dependencies>
   </dependencyManagement>
 
+  <properties>
+    <skipTests>${totemic.lacks-linux}</skipTests>
+  </properties>
+
   <dependencies>
     <!-- Apache-2.0 -->
     <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.3.8</version></dependency>

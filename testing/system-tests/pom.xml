@@ -12,6 +12,10 @@
   <name>Totemic system-tests</name>
   <description>Scenarios on clusters of real processes, and the harness that starts them.</description>
 
+  <properties>
+    <skipTests>${totemic.lacks-linux}</skipTests>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-simulation-commands</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
