@@ -17,10 +17,10 @@ logging.level.totemic: WARN
 spring.config.activate.on-profile: "!client"
 totemic:
   node-id: ${shop.instance}
-  peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
+  peers: ["127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403"]
   unencrypted: true # everything stays on this machine; elsewhere set key-file
   state-directory: ${java.io.tmpdir}/totemic-examples-shop/${shop.instance}
-  http.address: 127.0.0.${shop.instance}:7680
+  http.address: 127.0.0.1:768${shop.instance}
 ---
 # With spring.profiles.active=client, each instance is a client of the keepers that totemic setup has prepared.
 spring.config.activate.on-profile: client

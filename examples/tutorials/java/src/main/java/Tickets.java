@@ -9,12 +9,13 @@ import java.util.concurrent.TimeUnit;
 public class Tickets {
     public static void main(String[] args) throws InterruptedException {
         EmbeddedNode node = EmbeddedNode.builder("tickets")
-                .peers("127.0.0.1", "127.0.0.2", "127.0.0.3")
-                .self("127.0.0." + args[0])
+                .peers("127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403")
+                .self("127.0.0.1:540" + args[0])
                 .keyFile(Path.of("authkey"))
                 .stateDirectory(Path.of("state", args[0]))
                 .start();
-        ConcurrentMap<String, Long> counters = node.map("counters", String.class, Long.class).asMap();
+        ConcurrentMap<String, Long> counters =
+                node.map("counters", String.class, Long.class).asMap();
         FencedLock printer = node.lock("printer");
 
         while (!node.locks().isClosed()) {

@@ -1,6 +1,6 @@
 totemic:
   name: shop
-  peers: [127.0.0.1, 127.0.0.2, 127.0.0.3]
+  peers: ["127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403"]
   key-file: authkey
   repeated-jobs.retry-for: 6h
 

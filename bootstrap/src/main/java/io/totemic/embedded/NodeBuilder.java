@@ -74,7 +74,10 @@ public final class NodeBuilder {
         set(TOTEM + "cluster_name", clusterName);
     }
 
-    /** Host names or addresses of all nodes, this one included. Their order gives their ids, so it must stay. */
+    /**
+     * Host names or addresses of all nodes, this one included. Their order gives their ids, so it must stay. Nodes that
+     * share a host need ports of their own, as in {@code 127.0.0.1:5401} and {@code 127.0.0.1:5402}.
+     */
     public NodeBuilder peers(final String... addresses) {
         Arrays.stream(addresses).forEach(address -> peer(peers.isEmpty() ? 1 : peers.lastKey() + 1, address));
         return this;
@@ -114,7 +117,7 @@ public final class NodeBuilder {
         return set(TOTEM + "secauth", "off");
     }
 
-    /** The UDP port of all nodes; 5405 by default. */
+    /** The UDP port of the nodes whose addresses name none; 5405 by default. */
     public NodeBuilder port(final int port) {
         return set(TOTEM + "interface.mcastport", port);
     }

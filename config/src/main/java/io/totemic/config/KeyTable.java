@@ -86,7 +86,7 @@ final class KeyTable {
             [totem.interface]
             linknumber | u8 | | 0 | 0..7 | Link that the section describes.
             ringnumber | u8 | | 0 | 0..7 | Old name of linknumber.
-            mcastport | u16 | | 5405 | 0, 1..65535 | UDP port of the node; must be the same on all nodes. On a link other than 0, the link number is added to the default.
+            mcastport | u16 | | 5405 | 0, 1..65535 | UDP port of each node whose address names none; must be the same in all files. On a link other than 0, the link number is added to the default.
             mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast. While a node without capability 30 runs, an even last octet is incremented, and the address after that is joined too.
             ttl | u8 | | 1 | 0..255 | Time to live of datagrams to the multicast group: 1 stays in the subnet, and each router takes 1 off. Has no effect without totemic.data_destination: multicast. Too small: nodes behind a router get their data by unicast. Too large: the data can leave the site.
             knet_link_priority | u8 | | 1 | 0, 1..255 | In passive mode, the link with the highest priority is preferred, and among equals the lowest number.
@@ -98,7 +98,7 @@ final class KeyTable {
             [nodelist.node]
             nodeid | u32 | | | 1..4294967295 | Unique id of the node. Required, unless transport is udp or udpu and the address is an IPv4 address, which is then used as the id.
             name | string | | | | Host name of the node, by which a daemon finds its entry.
-            ring0_addr | string | | | | IP address or host name of the node on link 0, unique in the list. Required, unless all nodes have an address on another link.
+            ring0_addr | string | | | | IP address or host name of the node on link 0, unique in the list. With a port, as in 127.0.0.1:5406 or [::1]:5406, the node has that one instead of mcastport; Corosync and Totemic 0.5 do not know this form. Required, unless all nodes have an address on another link.
             ringX_addr | string | | | | The same for link X, 1 to 7. A link is used if all nodes have an address on it.
             quorum_votes | u32 | votes | 1 | 0..1000000 | Votes of the node. Too small: the node does not count. Too large: the others cannot be quorate without it.
 

@@ -16,7 +16,7 @@ import java.util.Objects;
  * @param nodeId unique id of the node
  * @param name host name of the node; empty if not set
  * @param ringAddresses unresolved IP addresses or host names, indexed by link: the first is ring0_addr. An empty string
- *     for a link without an address
+ *     for a link without an address. An address may end with a port, as in {@code 127.0.0.1:5406}
  * @param link the lowest link that is used; it has an address
  * @param quorumVotes votes of the node, at least 0
  */

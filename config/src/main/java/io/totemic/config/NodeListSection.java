@@ -104,6 +104,12 @@ final class NodeListSection {
             }
             for (final int each : links) {
                 final String key = addressKey(each);
+                if (!NodeAddress.of(node.text(key)).hasValidPort()) {
+                    findings.problem(
+                            node.line(key),
+                            node.path(key),
+                            "is " + Place.shown(node.text(key)) + ", whose port must be 1.." + NodeAddress.PORT_MAX);
+                }
                 if (!node.text(key).isEmpty()) {
                     final String address = each + " " + node.text(key).toLowerCase(Locale.ROOT);
                     reportTwice(
@@ -151,7 +157,8 @@ final class NodeListSection {
     }
 
     /** IPv4 or IPv6; empty for a name. */
-    private static String familyOf(final String address) {
+    private static String familyOf(final String text) {
+        final String address = NodeAddress.hostOf(text);
         if (Ipv4.parse(address.replaceFirst("(?i)^::ffff:", "")).isPresent()) {
             return "IPv4";
         }

@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeAddress;
 import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
 import java.util.Objects;
@@ -13,7 +14,7 @@ import java.util.Objects;
  * Formats the addresses of nodes for JSON: {@code totemic://CLUSTER@RING0_ADDR:PORT}.
  *
  * @param clusterName name of the cluster, which may be empty
- * @param port UDP port of all nodes
+ * @param port UDP port of the nodes whose addresses name none
  */
 public record NodeAddresses(String clusterName, int port) {
 
@@ -29,7 +30,8 @@ public record NodeAddresses(String clusterName, int port) {
     }
 
     String of(final NodeConfig node) {
-        return scheme() + ManagementSettings.addressOf(node.address(), port);
+        final NodeAddress address = NodeAddress.of(node.address());
+        return scheme() + ManagementSettings.addressOf(address.host(), address.portOr(port));
     }
 
     /** For a member that is not in the nodelist of this node, so that its address is unknown. */

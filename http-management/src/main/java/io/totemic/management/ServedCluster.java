@@ -5,6 +5,7 @@
 package io.totemic.management;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeAddress;
 import io.totemic.config.NodeConfig;
 import java.util.List;
 import java.util.TreeSet;
@@ -25,7 +26,7 @@ record ServedCluster(NodeAddresses addresses, List<String> names, KeyMap keys) {
         final TreeSet<String> names = new TreeSet<>();
         for (final NodeConfig node : config.nodeList().nodes()) {
             names.add(node.name());
-            names.addAll(node.ringAddresses());
+            node.ringAddresses().forEach(address -> names.add(NodeAddress.hostOf(address)));
         }
         names.remove("");
         return new ServedCluster(NodeAddresses.of(config), List.copyOf(names), keys);

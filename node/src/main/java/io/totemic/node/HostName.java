@@ -5,6 +5,7 @@
 package io.totemic.node;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.config.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -46,7 +47,8 @@ public record HostName(String text) {
      * The nodes that have this name. If there are none, those whose names differ only by a domain, such as {@code n1}
      * and {@code n1.example.com}.
      */
-    public <T> List<T> among(final Collection<T> nodes, final Function<T, String> nameOf) {
+    public <T> List<T> among(final Collection<T> nodes, final Function<T, String> nameOrAddressOf) {
+        final Function<T, String> nameOf = nameOrAddressOf.andThen(NodeAddress::hostOf);
         final List<T> same = nodes.stream()
                 .filter(node -> !text.isEmpty() && text.equalsIgnoreCase(nameOf.apply(node)))
                 .toList();
@@ -66,7 +68,8 @@ public record HostName(String text) {
      * @param found the address of the other node
      */
     public boolean outranks(final String named, final String found) {
-        return isShortFor(text, named) && !found.matches("[0-9.]*|.*:.*");
+        return isShortFor(text, NodeAddress.hostOf(named))
+                && !NodeAddress.hostOf(found).matches("[0-9.]*|.*:.*");
     }
 
     private static boolean isShortFor(final String shorter, final String longer) {
@@ -78,7 +81,7 @@ public record HostName(String text) {
     /** Whether this name or address is one of this host; false while it cannot be resolved. */
     public static boolean isLocal(final String address) {
         try {
-            for (final InetAddress candidate : InetAddress.getAllByName(address)) {
+            for (final InetAddress candidate : InetAddress.getAllByName(NodeAddress.hostOf(address))) {
                 if (candidate.isLoopbackAddress() || NetworkInterface.getByInetAddress(candidate) != null) {
                     return true;
                 }

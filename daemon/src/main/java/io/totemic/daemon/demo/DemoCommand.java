@@ -6,6 +6,7 @@ package io.totemic.daemon.demo;
 
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.ShutdownSignal;
+import io.totemic.node.Loopback;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +49,8 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             defaultValue = "5405",
-            description = "UDP port of all nodes; ${DEFAULT-VALUE} by default.")
+            description = "UDP port of all nodes; ${DEFAULT-VALUE} by default. On a host that has only 127.0.0.1,"
+                    + " node 1 has this port, and the others use the next ones.")
     private int port;
 
     @Option(
@@ -65,7 +67,8 @@ public final class DemoCommand implements Callable<Integer> {
         }
         final DemoPlan plan;
         try {
-            plan = new DemoPlan(nodes, port, httpPort, messages, hasKeepers);
+            plan = new DemoPlan(
+                    nodes, port, httpPort, messages, hasKeepers, !Loopback.hasAddressesFor(DemoPlan.MAX_NODES));
         } catch (final IllegalArgumentException outside) {
             throw new CommandLine.ParameterException(specification.commandLine(), outside.getMessage());
         }
@@ -96,9 +99,8 @@ public final class DemoCommand implements Callable<Integer> {
             throws IOException, InterruptedException {
         try {
             narrator.title(String.format(
-                    "Totemic demo: %d nodes on %s to %s, UDP port %d, encrypted with a key of their own, token "
-                            + "timeout 1000 ms",
-                    plan.nodeCount(), DemoPlan.address(1), DemoPlan.address(plan.nodeCount()), plan.port()));
+                    "Totemic demo: %d nodes on %s, encrypted with a key of their own, token " + "timeout 1000 ms",
+                    plan.nodeCount(), plan.places()));
             final Optional<KeepersStory> keepers =
                     hasKeepers ? Optional.of(new KeepersStory(plan, cluster, narrator)) : Optional.empty();
             if (keepers.isPresent()) {

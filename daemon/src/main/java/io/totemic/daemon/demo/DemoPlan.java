@@ -5,6 +5,7 @@
 package io.totemic.daemon.demo;
 
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Loopback;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -17,15 +18,16 @@ import java.util.stream.IntStream;
 
 /**
  * The nodes of the demonstration and their addresses: node N has the address 127.0.0.N, and serves HTTP on port
- * {@code httpPort + N - 1}.
+ * {@code httpPort + N - 1}. On a host that has only 127.0.0.1, the UDP ports count up in the same way.
  *
  * @param nodeCount number of nodes, 2..9
- * @param port UDP port of all nodes
+ * @param port UDP port of node 1
  * @param httpPort TCP port of node 1
  * @param messages number of messages that each writer sends in one round
  * @param hasKeepers whether the nodes are keepers that admit clients
+ * @param sharesAddress whether all nodes are on 127.0.0.1
  */
-record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean hasKeepers) {
+record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean hasKeepers, boolean sharesAddress) {
 
     static final int MIN_NODES = 2;
     static final int MAX_NODES = 9;
@@ -37,7 +39,7 @@ record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean has
 
     DemoPlan {
         require("--nodes", nodeCount, hasKeepers ? MIN_KEEPERS : MIN_NODES, MAX_NODES);
-        require("--port", port, 1, MAX_PORT);
+        require("--port", port, 1, sharesAddress ? MAX_PORT - nodeCount + 1 : MAX_PORT);
         require("--http-port", httpPort, 1, MAX_PORT - nodeCount + 1);
         require("--messages", messages, 1, MAX_MESSAGES);
     }
@@ -62,8 +64,20 @@ record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean has
         return Math.min(MAX_WRITERS, nodeCount);
     }
 
-    static String address(final int node) {
-        return "127.0.0." + node;
+    private InetSocketAddress udp(final int node) {
+        return sharesAddress
+                ? new InetSocketAddress(Loopback.FIRST, port + node - 1)
+                : new InetSocketAddress(Loopback.address(node), port);
+    }
+
+    /** As the nodelist has it. */
+    private String address(final int node) {
+        return udp(node).getHostString() + (sharesAddress ? ":" + udp(node).getPort() : "");
+    }
+
+    /** Where the nodes are, for the title. */
+    String places() {
+        return address(1) + " to " + address(nodeCount) + (sharesAddress ? "" : ", UDP port " + port);
     }
 
     ManagementSettings http(final int node) {
@@ -100,13 +114,13 @@ record DemoPlan(int nodeCount, int port, int httpPort, int messages, boolean has
     List<String> obstacles() {
         final List<String> obstacles = new ArrayList<>();
         for (final int node : nodes()) {
-            final InetSocketAddress udp = new InetSocketAddress(address(node), port);
+            final InetSocketAddress udp = udp(node);
             try (DatagramSocket socket = new DatagramSocket(null)) {
                 socket.setReuseAddress(false);
                 socket.bind(udp);
             } catch (final IOException notFree) {
-                obstacles.add("UDP " + address(node) + ":" + port + " of node " + node + " cannot be used: "
-                        + notFree.getMessage());
+                obstacles.add("UDP " + udp.getHostString() + ":" + udp.getPort() + " of node " + node
+                        + " cannot be used: " + notFree.getMessage());
             }
         }
         for (final int node : nodes()) {

@@ -12,6 +12,7 @@ import io.totemic.config.ConfigProblem;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.LinkConfig;
 import io.totemic.config.LogTargets;
+import io.totemic.config.NodeAddress;
 import io.totemic.config.NodeConfig;
 import io.totemic.config.ParsedConfig;
 import io.totemic.config.ResourcesConfig;
@@ -149,7 +150,8 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
         InetAddress own = null;
         for (final NodeConfig node : config.nodeList().nodes()) {
             try {
-                final String host = node.addressOn(link.number());
+                final NodeAddress address = NodeAddress.of(node.addressOn(link.number()));
+                final String host = address.host();
                 // The interface in a link-local address need not exist on this host, unless it is this node's.
                 resolved.put(host, List.of(InetAddress.getAllByName(host.replaceFirst("%.*", ""))));
                 if (resolved.get(host).stream().allMatch(InetAddress::isLoopbackAddress)) {
@@ -157,7 +159,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                 }
                 if (node.nodeId().equals(self)) {
                     own = AeronLinks.ownAddressOf(host.replaceFirst("%.*", ""));
-                    final int port = link.port();
+                    final int port = address.portOr(link.port());
                     examinePort(
                             "udp",
                             port,

@@ -5,6 +5,7 @@
 package io.totemic.ipc;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.NodeAddress;
 import io.totemic.config.NodeConfig;
 import io.totemic.ipc.core.tool.ClusterNames;
 import io.totemic.protocol.NodeId;
@@ -38,7 +39,7 @@ record ClusterAddresses(int link, SortedMap<NodeId, InetAddress> addresses) {
         for (final NodeConfig node : config.nodeList().nodes()) {
             link = node.link();
             try {
-                addresses.put(node.nodeId(), InetAddress.getByName(node.address()));
+                addresses.put(node.nodeId(), InetAddress.getByName(NodeAddress.hostOf(node.address())));
             } catch (final UnknownHostException unknown) {
                 // The node is reported to clients as one without an address.
             }

@@ -8,6 +8,7 @@ import io.aeron.Publication;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
 import io.totemic.aeron.LinkCounters.Counter;
+import io.totemic.config.NodeAddress;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
@@ -173,15 +174,17 @@ public final class AeronLinks implements Links {
      * Why a node cannot listen at this address; empty if it can. Opens the port for a moment, and may wait for a name
      * server. Called by any thread.
      *
-     * @param host host name or address literal
+     * @param address as the nodelist has it
      */
-    public static Optional<String> refusalOf(final String host, final int port) {
-        return refusalOf(host, port, address -> false);
+    public static Optional<String> refusalOf(final String address, final int portOfLink) {
+        return refusalOf(address, portOfLink, any -> false);
     }
 
     /** The same for a running node, to which the ports that it holds itself are no obstacle. */
     public static Optional<String> refusalOf(
-            final String host, final int port, final Predicate<InetSocketAddress> isHeld) {
+            final String address, final int portOfLink, final Predicate<InetSocketAddress> isHeld) {
+        final String host = NodeAddress.hostOf(address);
+        final int port = NodeAddress.of(address).portOr(portOfLink);
         try (DatagramChannel socket = DatagramChannel.open()) {
             final InetAddress own = ownAddressOf(host);
             final HostInterface carrier;

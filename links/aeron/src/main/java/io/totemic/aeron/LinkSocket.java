@@ -10,6 +10,7 @@ import io.totemic.totem.link.PortTakenException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -133,10 +134,24 @@ final class LinkSocket implements AutoCloseable {
             if (canBind(address.getAddress())) {
                 throw new PortTakenException(Shown.address(address.getAddress()), address.getPort(), refused);
             }
+            checkLoopback(address.getAddress(), refused);
             return false;
         } catch (final IOException failure) {
             CloseHelper.quietCloseAll(opened, joined);
             throw new UncheckedIOException("cannot open a UDP socket", failure);
+        }
+    }
+
+    /** macOS has only 127.0.0.1 on its loopback interface, and waiting would not change that. */
+    private static void checkLoopback(final InetAddress missing, final BindException refused) {
+        if (missing instanceof Inet4Address
+                && missing.isLoopbackAddress()
+                && canBind(InetAddress.getLoopbackAddress())) {
+            throw new UncheckedIOException(
+                    "this host lacks the loopback address " + Shown.address(missing) + ": give the nodes ports of their"
+                            + " own, as in 127.0.0.1:5401 and 127.0.0.1:5402, or on macOS run sudo ifconfig lo0 alias "
+                            + Shown.address(missing),
+                    refused);
         }
     }
 

@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import io.totemic.config.NodeAddress;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.Shown;
@@ -16,7 +17,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,9 @@ final class PeerAddresses implements AutoCloseable {
         private final NodeId node;
         private final String host;
 
+        /** The port that the nodelist has for this node alone. */
+        private final OptionalInt ownPort;
+
         /** Where the node was before. */
         private final Set<InetSocketAddress> former = ConcurrentHashMap.newKeySet();
 
@@ -70,10 +74,17 @@ final class PeerAddresses implements AutoCloseable {
         /** Whether the name has failed its last trial, while its address was in use. */
         private volatile boolean isNameLost;
 
-        Entry(final NodeId node, final String host) {
+        Entry(final NodeId node, final String address) {
             this.node = node;
-            this.host = host;
+            this.host = address == null ? null : NodeAddress.hostOf(address);
+            this.ownPort = address == null
+                    ? OptionalInt.empty()
+                    : NodeAddress.of(address).port();
             this.isResolved = "".equals(host);
+        }
+
+        boolean isListedAs(final String address) {
+            return address == null ? host == null : NodeAddress.of(address).equals(new NodeAddress(host, ownPort));
         }
 
         /** The same node with another name. Its old address is used until the new one is known. */
@@ -169,8 +180,8 @@ final class PeerAddresses implements AutoCloseable {
     void change(final SortedMap<NodeId, String> addresses) {
         final List<Entry> next = new ArrayList<>();
         for (final Entry entry : entries) {
-            final String host = addresses.get(entry.node);
-            next.add(Objects.equals(entry.host, host) ? entry : entry.renamed(host));
+            final String address = addresses.get(entry.node);
+            next.add(entry.isListedAs(address) ? entry : entry.renamed(address));
         }
         addresses.forEach((node, host) -> {
             if (next.stream().noneMatch(entry -> entry.node.equals(node))) {
@@ -293,7 +304,7 @@ final class PeerAddresses implements AutoCloseable {
         final boolean isAtItsAddress = source.equals(entry.known);
         if (isAtItsAddress) {
             entry.elsewhere = null;
-        } else if (!entry.isHeard && source.getPort() == port && entry.host != null) {
+        } else if (!entry.isHeard && source.getPort() == entry.ownPort.orElse(port) && entry.host != null) {
             entry.elsewhere = source;
         }
         return isAtItsAddress;
@@ -397,7 +408,8 @@ final class PeerAddresses implements AutoCloseable {
                             ? entry.host.replaceFirst("%[^]]*", "")
                             : entry.host);
             final InetSocketAddress found = new InetSocketAddress(
-                    entry.node.equals(node(self)) ? ownAmong(candidates) : choose(candidates), port);
+                    entry.node.equals(node(self)) ? ownAmong(candidates) : choose(candidates),
+                    entry.ownPort.orElse(port));
             final InetSocketAddress before = entry.known;
             if (!found.equals(before)) {
                 entry.found(found);

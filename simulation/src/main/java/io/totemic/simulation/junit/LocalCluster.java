@@ -12,10 +12,10 @@ import io.totemic.TotemicSettings;
 import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.gateway.Gateway;
+import io.totemic.node.Loopback;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +39,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Real nodes in this JVM, for tests of blocking code. As a field with {@code @RegisterExtension}, it gives each test a
- * new cluster on 127.0.0.1, 127.0.0.2 and so on, with short timeouts. Safe from any thread.
+ * new cluster on 127.0.0.1, 127.0.0.2 and so on, with short timeouts. On a host that has only 127.0.0.1, as macOS
+ * does, each node has a port of its own instead. Safe from any thread.
  */
 public final class LocalCluster implements BeforeEachCallback, AfterEachCallback {
 
@@ -56,7 +57,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     private final List<TotemicClient> clients = new ArrayList<>();
     private volatile BiPredicate<NodeId, NodeId> areConnected = (one, other) -> true;
     private Path directory;
-    private int port;
+    private List<Integer> ports;
+    private boolean hasOwnAddresses;
 
     private LocalCluster(final int size, final Config config) {
         this.size = size;
@@ -79,9 +81,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
     @Override
     public synchronized void beforeEach(final ExtensionContext context) throws IOException {
         directory = Files.createTempDirectory("totemic-test-");
-        try (DatagramSocket free = new DatagramSocket(0)) {
-            port = free.getLocalPort();
-        }
+        ports = Loopback.freePorts(size);
+        hasOwnAddresses = Loopback.hasAddressesFor(size);
         IntStream.rangeClosed(1, size).forEach(this::start);
         awaitReady();
     }
@@ -147,10 +148,10 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
                 id,
                 EmbeddedNode.builder("test")
                         .peers(IntStream.rangeClosed(1, size)
-                                .mapToObj(LocalCluster::addressOf)
+                                .mapToObj(this::addressOf)
                                 .toArray(String[]::new))
                         .self(addressOf(id))
-                        .port(port)
+                        .port(ports.get(0))
                         .unencrypted()
                         .stateDirectory(stateDirectory(id))
                         .config(config)
@@ -168,8 +169,8 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
                         .start(totemic, settings));
     }
 
-    private static String addressOf(final int id) {
-        return "127.0.0." + id;
+    private String addressOf(final int id) {
+        return hasOwnAddresses ? Loopback.address(id) : Loopback.FIRST + ":" + ports.get(id - 1);
     }
 
     private NodeId checked(final int id) {

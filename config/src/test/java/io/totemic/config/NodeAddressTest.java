@@ -1,0 +1,35 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class NodeAddressTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "db1, db1, 5405",
+        "db1:5406, db1, 5406",
+        "127.0.0.1:1, 127.0.0.1, 1",
+        "fd00::1, fd00::1, 5405",
+        "::1, ::1, 5405",
+        "[fd00::1], [fd00::1], 5405",
+        "[fd00::1]:5406, fd00::1, 5406",
+        "[fe80::1%eth1]:5406, fe80::1%eth1, 5406"
+    })
+    void shouldTellAPortFromTheEndOfAnIpv6Address(final String text, final String host, final int port) {
+        assertThat(NodeAddress.hostOf(text)).isEqualTo(host);
+        assertThat(NodeAddress.of(text).portOr(5405)).isEqualTo(port);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db1, true", "db1:65535, true", "db1:65536, false", "db1:0, false", "db1:999999999, false"})
+    void shouldKnowWhichPortsExist(final String text, final boolean isValid) {
+        assertThat(NodeAddress.of(text).hasValidPort()).isEqualTo(isValid);
+    }
+}
