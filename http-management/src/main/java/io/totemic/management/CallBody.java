@@ -5,9 +5,10 @@
 package io.totemic.management;
 
 import io.totemic.client.wire.Limits;
+import io.totemic.management.server.CallHandler;
+import io.totemic.management.server.ParserRoom;
 import io.totemic.memory.ClientBudget;
 import java.io.ByteArrayOutputStream;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,8 +28,6 @@ final class CallBody {
 
     /** Before that, it is in one buffer that doubles when it is full. */
     private static final int COPIES_WHILE_ARRIVING = 2;
-
-    static final Duration WITHIN = Duration.ofSeconds(10);
 
     /** What became of a body. */
     sealed interface Outcome {}
@@ -67,7 +66,7 @@ final class CallBody {
         }
         return entity.withSizeLimit(RequestBodies.DROPPED_MAX_BYTES)
                 .getDataBytes()
-                .completionTimeout(WITHIN)
+                .completionTimeout(CallHandler.BODY_WITHIN)
                 .runForeach(receiver::accept, system)
                 .handleAsync((done, failure) -> failure, Runnable::run);
     }
@@ -107,7 +106,8 @@ final class CallBody {
         }
         return failure instanceof TimeoutException
                 ? JsonAnswers.error(
-                        StatusCodes.REQUEST_TIMEOUT, "the body must arrive within " + WITHIN.toSeconds() + " s")
+                        StatusCodes.REQUEST_TIMEOUT,
+                        "the body must arrive within " + CallHandler.BODY_WITHIN.toSeconds() + " s")
                 : JsonAnswers.error(StatusCodes.BAD_REQUEST, "the body is incomplete or damaged");
     }
 

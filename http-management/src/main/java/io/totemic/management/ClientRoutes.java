@@ -14,10 +14,14 @@ import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
+import io.totemic.management.server.CallHandler;
+import io.totemic.management.server.ConnectionRoom;
+import io.totemic.management.server.Occupancy;
 import io.totemic.memory.ClientBudget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,10 +43,12 @@ import org.apache.pekko.util.ByteString;
  * The calls of clients, below {@code /client/}. A request that is refused with a status of 4xx has had no effect. These
  * requests are the most frequent by far, so they do not pass through Pekko's routing. Safe from any thread.
  */
-final class ClientRoutes implements AutoCloseable {
+final class ClientRoutes implements CallHandler, AutoCloseable {
     static final String PREFIX = "/client/";
 
     private static final String BATCH = "batch";
+    private static final List<String> HEADERS =
+            List.of("authorization", "content-encoding", Transport.NODE_HEADER.toLowerCase(Locale.ROOT));
 
     /** Heartbeats and other short calls are paid for with their connection. */
     private static final int PREPAID_BYTES = 8 * 1024;
@@ -50,11 +56,7 @@ final class ClientRoutes implements AutoCloseable {
     /** The JSON of a longer call or answer would hold up the thread that serves all sockets. */
     private static final int SHORT_BYTES = 16 * 1024;
 
-    /** A response with a strict body, and the room that it takes until it is sent. */
-    record Reply(HttpResponse response, ClientBudget.Account account) {}
-
-    /** A request whose head has come. For one thread at a time. */
-    final class Arrival {
+    private final class Request implements Arrival {
         private final HttpRequest request;
         private final ConnectionRoom room;
         private final String name;
@@ -64,7 +66,7 @@ final class ClientRoutes implements AutoCloseable {
         private final CallBody body = new CallBody(budget, account);
         private final Optional<HttpResponse> refusal;
 
-        private Arrival(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
+        private Request(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
             this.request = request;
             this.room = room;
             name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
@@ -77,20 +79,15 @@ final class ClientRoutes implements AutoCloseable {
                             : error(StatusCodes.BAD_REQUEST, "forms must be plain or typed"));
         }
 
-        /** Takes the next bytes of the body. */
-        void add(final ByteString bytes) {
+        @Override
+        public void add(final ByteString bytes) {
             if (refusal.isEmpty()) {
                 body.add(bytes);
             }
         }
 
-        /**
-         * Makes the call, or refuses it.
-         *
-         * @param failure null if the body is whole
-         * @param forShort writes a short answer
-         */
-        CompletionStage<Reply> answer(final Throwable failure, final Executor forShort) {
+        @Override
+        public CompletionStage<Reply> answer(final Throwable failure, final Executor forShort) {
             if (refusal.isPresent()) {
                 return reply(refusal.get());
             }
@@ -169,16 +166,30 @@ final class ClientRoutes implements AutoCloseable {
         return path.startsWith("//") ? path.substring(1) : path;
     }
 
-    /** Begins a request that is on its way. Whoever reads its body must end with {@link Arrival#answer}. */
-    Arrival onHead(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
-        final Arrival arrival = new Arrival(request, announcedBytes, room);
+    @Override
+    public String prefix() {
+        return PREFIX;
+    }
+
+    @Override
+    public List<String> headers() {
+        return HEADERS;
+    }
+
+    @Override
+    public Arrival onHead(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
+        return begin(request, announcedBytes, room);
+    }
+
+    private Request begin(final HttpRequest request, final long announcedBytes, final ConnectionRoom room) {
+        final Request arrival = new Request(request, announcedBytes, room);
         arrival.rights.ifPresent(any -> room.onToken());
         return arrival;
     }
 
     /** Answers a request that Pekko has read. */
     CompletionStage<HttpResponse> answer(final HttpRequest request) throws Exception {
-        final Arrival arrival = onHead(
+        final Request arrival = begin(
                 request,
                 request.entity().getContentLengthOption().orElse(0),
                 request.getAttribute(ConnectionRoom.KEY).orElseThrow());
@@ -187,7 +198,7 @@ final class ClientRoutes implements AutoCloseable {
         }
         return CallBody.read(request.entity(), arrival::add, system)
                 .thenCompose(failure -> arrival.answer(failure, system.executionContext()))
-                .thenApply(reply -> responses.whileSent(reply.response, reply.account));
+                .thenApply(reply -> responses.whileSent(reply.response(), reply.account()));
     }
 
     private Executor executorFor(final long bytes, final Executor forShort) {

@@ -20,6 +20,8 @@ import io.totemic.gateway.Gateway;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
+import io.totemic.management.server.Occupancy;
+import io.totemic.management.server.Port;
 import io.totemic.management.socket.SocketLoop;
 import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;

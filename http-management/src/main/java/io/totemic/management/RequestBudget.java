@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.management.server.CallHandler;
 import io.totemic.memory.ClientBudget;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -52,8 +53,6 @@ final class RequestBudget extends AllDirectives {
 
     /** A response that nobody has begun to send by then has lost its connection. */
     private static final Duration BEGINS_WITHIN = Duration.ofSeconds(5);
-
-    static final Duration READS_WITHIN = Duration.ofSeconds(10);
 
     /** Pekko gives up a request after this time. */
     private static final long TURN_S = 20;
@@ -108,7 +107,7 @@ final class RequestBudget extends AllDirectives {
                                 .mapToObj(at -> ByteString.fromArrayUnsafe(
                                         bytes.slice(at, at + SLICE_BYTES).toArray()))
                                 .iterator())
-                .backpressureTimeout(READS_WITHIN);
+                .backpressureTimeout(CallHandler.READS_WITHIN);
         return response.withEntity(
                 HttpEntities.create(strict.getContentType(), bytes.size(), slices.via(whenSent(account::close))));
     }

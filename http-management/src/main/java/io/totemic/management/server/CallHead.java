@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
 import io.totemic.client.wire.Limits;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +12,7 @@ import java.util.Map;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The head of a client's call in its usual form: a {@code POST} of HTTP/1.1 below {@code /client/}, with a length and
+ * The head of a client's call in its usual form: a {@code POST} of HTTP/1.1 below a prefix, with a length and
  * plain headers. This is no parser for HTTP: whatever it is not sure of, valid or not, is left to that of Pekko.
  */
 sealed interface CallHead {
@@ -41,8 +41,8 @@ sealed interface CallHead {
     }
 
     /** Reads the beginning of a request. */
-    static CallHead of(final ByteString bytes) {
-        final String begin = "POST " + ClientRoutes.PREFIX;
+    static CallHead of(final ByteString bytes, final String prefix) {
+        final String begin = "POST " + prefix;
         final String text = bytes.take(BYTES_MAX).decodeString(StandardCharsets.ISO_8859_1);
         if (!text.regionMatches(0, begin, 0, Math.min(begin.length(), text.length()))) {
             return Unusual.OTHER;

@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.management.socket.Duplex;
 import io.totemic.management.socket.Handshakes;
 import io.totemic.management.socket.Listener;
@@ -32,19 +33,20 @@ import org.apache.pekko.io.Inet;
 import org.apache.pekko.japi.function.Function;
 
 /** One port of the server: it admits connections, and ends them in order when the server stops. */
-final class Port {
+@InternalApi
+public final class Port {
     /**
      * What the ports of a server share.
      *
      * @param handler answers the requests that Pekko has read
      */
-    record Shared(
+    public record Shared(
             ActorSystem<?> system,
             SocketLoop loop,
             ClientBudget budget,
             Occupancy occupancy,
             Duration patience,
-            ClientRoutes clients,
+            CallHandler clients,
             Function<HttpRequest, CompletionStage<HttpResponse>> handler) {}
 
     private final SocketLoop loop;
@@ -60,7 +62,7 @@ final class Port {
     private boolean isStopping;
 
     /** Starts to listen. */
-    Port(
+    public Port(
             final Shared shared,
             final InetSocketAddress address,
             final ServerSettings settings,
@@ -82,7 +84,7 @@ final class Port {
     }
 
     /** The bound address. */
-    CompletionStage<InetSocketAddress> address() {
+    public CompletionStage<InetSocketAddress> address() {
         return listener.thenApply(Listener::address);
     }
 
@@ -109,7 +111,7 @@ final class Port {
     }
 
     /** Stops listening. Completes when the running requests are answered, which may be never. */
-    CompletionStage<Done> close() {
+    public CompletionStage<Done> close() {
         loop.execute(() -> {
             isStopping = true;
             if (!listener.isCompletedExceptionally()) {

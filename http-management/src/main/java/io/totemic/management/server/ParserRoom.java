@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.memory.ClientBudget;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.stream.KillSwitches;
@@ -12,7 +13,8 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
 /** Counts the stream of one connection, and the bytes that Pekko's parser holds of a request. Safe from any thread. */
-final class ParserRoom implements AutoCloseable {
+@InternalApi
+public final class ParserRoom implements AutoCloseable {
     /** The stream, with the head of an ordinary request and a short response. */
     private static final int STREAM_BYTES = 28 * 1024;
 
@@ -22,7 +24,7 @@ final class ParserRoom implements AutoCloseable {
     private static final int HEAD_MAX_BYTES = 64 * 1024;
 
     /** Ends a body in chunks for which there is no room. */
-    static final class NoRoomException extends RuntimeException {
+    public static final class NoRoomException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         NoRoomException() {

@@ -2,16 +2,13 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
-import io.totemic.client.wire.Transport;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.socket.Duplex;
 import io.totemic.management.socket.SocketLoop;
 import java.io.EOFException;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -41,14 +38,10 @@ import org.slf4j.Logger;
  * </pre>
  */
 final class CallConnection {
-    /** The headers that the routes of clients look at. */
-    private static final List<String> HEADERS =
-            List.of("authorization", "content-encoding", Transport.NODE_HEADER.toLowerCase(Locale.ROOT));
-
     private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
 
     /** What all connections of a port share. */
-    record Shared(SocketLoop loop, ClientRoutes routes, Duration patience, PekkoConnections pekko) {}
+    record Shared(SocketLoop loop, CallHandler calls, Duration patience, PekkoConnections pekko) {}
 
     private final Shared shared;
     private final Duplex duplex;
@@ -64,7 +57,7 @@ final class CallConnection {
     private String blankTarget = "";
 
     /** Null unless a body is arriving. */
-    private ClientRoutes.Arrival arrival;
+    private CallHandler.Arrival arrival;
 
     private int missingBytes;
     private boolean isAnswering;
@@ -109,7 +102,7 @@ final class CallConnection {
         if (room.isClosed()) {
             return;
         }
-        final CallHead head = CallHead.of(received);
+        final CallHead head = CallHead.of(received, shared.calls.prefix());
         if (head instanceof CallHead.Usual usual) {
             onHead(usual);
         } else if (head == CallHead.Unusual.OTHER) {
@@ -134,8 +127,8 @@ final class CallConnection {
         isAnswering = true;
         isLast |= head.isLast();
         missingBytes = head.bodyBytes();
-        arrival = shared.routes.onHead(requestOf(head), missingBytes, room);
-        duplex.setDeadline(CallBody.WITHIN, () -> onBodyOver(new TimeoutException()));
+        arrival = shared.calls.onHead(requestOf(head), missingBytes, room);
+        duplex.setDeadline(CallHandler.BODY_WITHIN, () -> onBodyOver(new TimeoutException()));
         take(received.drop(head.headBytes()));
     }
 
@@ -147,7 +140,7 @@ final class CallConnection {
                     .ifPresent(tls -> blank = blank.addAttribute(AttributeKeys.sslSession, SslSessionInfo.create(tls)));
         }
         HttpRequest request = blank;
-        for (final String name : HEADERS) {
+        for (final String name : shared.calls.headers()) {
             final String value = head.headers().get(name);
             request = value == null ? request : request.addHeader(RawHeader.create(name, value));
         }
@@ -176,7 +169,7 @@ final class CallConnection {
 
     /** {@code failure} is null if the body is whole. */
     private void onBodyOver(final Exception failure) {
-        final ClientRoutes.Arrival over = arrival;
+        final CallHandler.Arrival over = arrival;
         if (over == null) {
             return;
         }
@@ -196,8 +189,8 @@ final class CallConnection {
                         shared.loop);
     }
 
-    private void send(final ClientRoutes.Reply reply) {
-        duplex.limitQuiet(Optional.of(RequestBudget.READS_WITHIN));
+    private void send(final CallHandler.Reply reply) {
+        duplex.limitQuiet(Optional.of(CallHandler.READS_WITHIN));
         duplex.write(render(reply.response()), () -> {
             reply.account().close();
             room.onResponse(false);

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +25,7 @@ final class CallHeadTest {
             "");
 
     private static CallHead of(final String text) {
-        return CallHead.of(ByteString.fromString(text, StandardCharsets.ISO_8859_1));
+        return CallHead.of(ByteString.fromString(text, StandardCharsets.ISO_8859_1), "/client/");
     }
 
     @Test

@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.memory.ClientBudget;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
@@ -18,7 +19,8 @@ import java.util.function.LongSupplier;
  * The connections of a server. They may take five eighths of the memory for HTTP, so that the rest is always there for
  * calls. When a connection needs room, those that matter least are closed. Safe from any thread.
  */
-final class Occupancy {
+@InternalApi
+public final class Occupancy {
     private static final int PLAIN_BYTES = 4 * 1024;
     private static final int SECURE_BYTES = 10 * 1024;
 
@@ -40,7 +42,7 @@ final class Occupancy {
     }
 
     /** What a call is for. It is refused once connections with calls take so many eighths of the room. */
-    enum Purpose {
+    public enum Purpose {
         /** To wait for a lock or for jobs. */
         WAITING(5),
         WORK(6),
@@ -83,7 +85,7 @@ final class Occupancy {
     private int connections;
     private long usedBytes;
 
-    Occupancy(final ClientBudget budget, final int connectionsMax, final LongSupplier clock) {
+    public Occupancy(final ClientBudget budget, final int connectionsMax, final LongSupplier clock) {
         this.budget = budget;
         this.connectionsMax = connectionsMax;
         this.clock = clock;
@@ -109,7 +111,7 @@ final class Occupancy {
      * Whether the node should admit no further client. Each client has a connection that waits for news, and needs
      * about one more for its other calls.
      */
-    synchronized boolean isCrowded() {
+    public synchronized boolean isCrowded() {
         return isServingOver(4);
     }
 

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
 import io.totemic.management.socket.Duplex;
 import io.totemic.management.socket.SocketLoop;

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
 import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
@@ -16,12 +16,13 @@ import org.apache.pekko.util.ByteString;
 
 /** The head of a client's call. What is taken as usual has one possible length, however its bytes were split. */
 public final class CallHeadTarget implements FuzzTarget {
+    private static final String PREFIX = "/client/";
     private static final Pattern LENGTH = Pattern.compile("(?i)\\r\\ncontent-length: *([0-9]+) *(?=\\r\\n)");
 
     @Override
     public boolean decode(final byte[] input) {
         final ByteString bytes = ByteString.fromArray(input);
-        if (!(CallHead.of(bytes) instanceof CallHead.Usual usual)) {
+        if (!(CallHead.of(bytes, PREFIX) instanceof CallHead.Usual usual)) {
             return false;
         }
         final String head = bytes.take(usual.headBytes()).decodeString(StandardCharsets.ISO_8859_1);
@@ -38,7 +39,7 @@ public final class CallHeadTarget implements FuzzTarget {
                         && !head.toLowerCase(Locale.ROOT).contains("\ntransfer-encoding:"),
                 "a head has one length");
         Expect.that(
-                CallHead.of(bytes.take(usual.headBytes() - 1)) == CallHead.Unusual.INCOMPLETE,
+                CallHead.of(bytes.take(usual.headBytes() - 1), PREFIX) == CallHead.Unusual.INCOMPLETE,
                 "the beginning of a head is no head");
         Expect.that(HttpRequest.POST(usual.target()).getUri().isRelative(), "Pekko can read the target");
         return true;

@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.management;
+package io.totemic.management.server;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.memory.ClientBudget;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -11,9 +12,10 @@ import java.util.Map;
 import org.apache.pekko.http.javadsl.model.AttributeKey;
 
 /** What one connection takes of the {@link Occupancy} of its server. Safe from any thread. */
-final class ConnectionRoom implements AutoCloseable {
+@InternalApi
+public final class ConnectionRoom implements AutoCloseable {
     /** Gives the routes the room of a request's connection. */
-    static final AttributeKey<ConnectionRoom> KEY = AttributeKey.create("totemic-room", ConnectionRoom.class);
+    public static final AttributeKey<ConnectionRoom> KEY = AttributeKey.create("totemic-room", ConnectionRoom.class);
 
     /** What holds bytes for a connection. */
     enum Part {
@@ -59,12 +61,12 @@ final class ConnectionRoom implements AutoCloseable {
     }
 
     /** The request has the token of a client. */
-    void onToken() {
+    public void onToken() {
         occupancy.onToken(this);
     }
 
     /** Whether a whole call may be made, and keep this connection meanwhile. */
-    boolean tryToServe(final Occupancy.Purpose purpose) {
+    public boolean tryToServe(final Occupancy.Purpose purpose) {
         return occupancy.tryToServe(this, purpose);
     }
 
