@@ -44,7 +44,10 @@ final class RequestBodies {
 
     /** Answers with {@code refusal}, whatever the body is. */
     static Route refuse(final HttpResponse refusal) {
-        return take(0, none -> Directives.complete(refusal), problem -> refusal);
+        // A client that asks before it sends its body is listening already.
+        return Directives.extractRequest(request -> request.getHeader("Expect").isPresent()
+                ? Directives.complete(refusal.addHeader(Connection.create("close")))
+                : take(0, none -> Directives.complete(refusal), problem -> refusal));
     }
 
     private static Route take(

@@ -267,4 +267,62 @@ final class FramingTest {
                 .limit(count)
                 .toList();
     }
+
+    private Socket sendInTheClear(final int port, final String request) throws IOException {
+        final Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        sockets.add(socket);
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        return socket;
+    }
+
+    @Test
+    void shouldAnswerTheUsualHealthChecks() throws Exception {
+        assertThat(reply(sendInTheClear(site.plainPort, "GET /ready HTTP/1.0\r\n\r\n"))
+                        .status())
+                .isEqualTo(200);
+        assertThat(reply(sendInTheClear(site.plainPort, "GET /ready HTTP/1.1\r\n\r\n"))
+                        .status())
+                .isEqualTo(400);
+        for (final String path : List.of("/ready", "/alive", "/cluster/live", "/cluster/backup")) {
+            final String head = " HTTP/1.1\r\nHost: k\r\nAuthorization: Bearer a-token-for-operators\r\n";
+            assertThat(sendInTheClear(site.plainPort, "HEAD " + path + head + "Connection: close\r\n\r\n")
+                            .getInputStream()
+                            .readAllBytes())
+                    .asString(UTF_8)
+                    .startsWith("HTTP/1.1 200")
+                    .endsWith("\r\n\r\n");
+        }
+    }
+
+    @Test
+    void shouldSkipAnEmptyLineBetweenCalls() throws Exception {
+        final Socket socket = sendInTheClear(site.plainPort, call(ClientSite.TOKEN) + "\r");
+        assertThat(reply(socket).status()).isEqualTo(200);
+
+        socket.getOutputStream().write(("\n" + call(ClientSite.TOKEN)).getBytes(UTF_8));
+
+        assertThat(reply(socket).status()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldRefuseAHostThatIsNone() throws Exception {
+        final String request = call(ClientSite.TOKEN).replaceFirst("Host: [^\r]*", "Host: a:b:[");
+
+        assertThat(reply(sendInTheClear(site.plainPort, request)).status()).isEqualTo(400);
+    }
+
+    @Test
+    void shouldRefuseTooLongABodyBeforeItIsSent() throws Exception {
+        final Socket socket = send("POST /client/write", "Expect: 100-continue\r\nContent-Length: 4000000", "");
+
+        assertThat(socket.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 413");
+    }
+
+    @Test
+    void shouldTellPlainHttpThatThePortSpeaksTls() throws Exception {
+        assertThat(reply(sendInTheClear(URI.create(site.url).getPort(), call(ClientSite.TOKEN)))
+                        .text())
+                .contains("use https://");
+    }
 }

@@ -24,7 +24,11 @@ public record HttpReply(int status, Map<String, String> fields, byte[] body, boo
     /** Enough for a batch of which each answer has the largest value. Memory is taken only as bytes arrive. */
     private static final int BODY_BYTES_MAX = 1024 * 1024 * 1024;
 
+    private static final int FIRST_STATUS = 100;
     private static final int FIRST_FINAL_STATUS = 200;
+
+    /** A proxy may send responses such as 103 Early Hints before the real one. */
+    private static final int INTERIM_MAX = 16;
 
     public String text() {
         return new String(body, StandardCharsets.UTF_8);
@@ -39,13 +43,24 @@ public record HttpReply(int status, Map<String, String> fields, byte[] body, boo
     }
 
     public static HttpReply read(final InputStream in) throws IOException {
-        final String[] first = line(in).split(" ", 3);
-        final int status = first.length > 1 && first[0].startsWith("HTTP/1.") ? number(first[1], 10) : 0;
-        if (status < FIRST_FINAL_STATUS) {
-            throw new IOException("it does not speak HTTP: check its port, and whether it needs https://");
+        for (int skipped = 0; skipped <= INTERIM_MAX; skipped++) {
+            final String[] first = line(in).split(" ", 3);
+            final int status = first.length > 1 && first[0].startsWith("HTTP/1.") ? number(first[1], 10) : 0;
+            if (status < FIRST_STATUS) {
+                throw new IOException("it does not speak HTTP: check its port, and whether it needs https://");
+            }
+            final Map<String, String> fields = fields(in);
+            if (status >= FIRST_FINAL_STATUS) {
+                return withBody(first[0], status, fields, in);
+            }
         }
-        final Map<String, String> fields = fields(in);
-        final boolean isLast = !first[0].equals("HTTP/1.1")
+        throw new IOException("it sends more than " + INTERIM_MAX + " interim responses");
+    }
+
+    private static HttpReply withBody(
+            final String version, final int status, final Map<String, String> fields, final InputStream in)
+            throws IOException {
+        final boolean isLast = !version.equals("HTTP/1.1")
                 || fields.getOrDefault("connection", "").contains("close");
         if (fields.containsKey("transfer-encoding")) {
             return new HttpReply(status, fields, chunks(in), isLast);

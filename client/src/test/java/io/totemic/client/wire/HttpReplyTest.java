@@ -27,4 +27,17 @@ final class HttpReplyTest {
         assertThat(HttpReply.read(in)).returns(429, HttpReply::status).returns(true, HttpReply::isLastOnConnection);
         assertThatThrownBy(() -> HttpReply.read(in)).isInstanceOf(EOFException.class);
     }
+
+    @Test
+    void shouldSkipInterimResponsesButNotForEver() throws IOException {
+        final String hint = "HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n";
+        final String real = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n[]";
+
+        assertThat(read(hint + hint + real).success()).isEqualTo("[]");
+        assertThatThrownBy(() -> read(hint.repeat(100) + real)).hasMessageContaining("interim");
+    }
+
+    private static HttpReply read(final String text) throws IOException {
+        return HttpReply.read(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    }
 }

@@ -102,6 +102,7 @@ final class CallConnection {
         if (room.isClosed()) {
             return;
         }
+        received = CallHead.withoutEmptyLines(received);
         final CallHead head = CallHead.of(received, shared.calls.prefix());
         if (head instanceof CallHead.Usual usual) {
             onHead(usual);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -18,6 +19,9 @@ import org.apache.pekko.util.ByteString;
 sealed interface CallHead {
     /** Longer heads are left to Pekko. */
     int BYTES_MAX = 2 * 1024;
+
+    /** A name or an address, and perhaps a port. */
+    Pattern HOST = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+])(:[0-9]{1,5})?");
 
     /** What {@link #of} answers when it has no usual head. */
     enum Unusual implements CallHead {
@@ -40,10 +44,22 @@ sealed interface CallHead {
         }
     }
 
+    /** Some clients send an empty line after a body. Source: RFC 9112, section 2.2. */
+    static ByteString withoutEmptyLines(final ByteString bytes) {
+        int at = 0;
+        while (at + 1 < bytes.size() && bytes.apply(at) == '\r' && bytes.apply(at + 1) == '\n') {
+            at += 2;
+        }
+        return bytes.drop(at);
+    }
+
     /** Reads the beginning of a request. */
     static CallHead of(final ByteString bytes, final String prefix) {
         final String begin = "POST " + prefix;
         final String text = bytes.take(BYTES_MAX).decodeString(StandardCharsets.ISO_8859_1);
+        if (text.equals("\r")) {
+            return Unusual.INCOMPLETE;
+        }
         if (!text.regionMatches(0, begin, 0, Math.min(begin.length(), text.length()))) {
             return Unusual.OTHER;
         }
@@ -111,7 +127,7 @@ sealed interface CallHead {
         final String connection = headers.getOrDefault("connection", "close");
         final int bodyBytes = lengthOf(headers.getOrDefault("content-length", ""));
         final boolean isUsual = bodyBytes >= 0
-                && hasOnly(headers.getOrDefault("host", ""), ".-_:[]")
+                && HOST.matcher(headers.getOrDefault("host", "")).matches()
                 && (connection.equalsIgnoreCase("close") || connection.equalsIgnoreCase("keep-alive"))
                 && !headers.containsKey("transfer-encoding")
                 && !headers.containsKey("expect")

@@ -26,6 +26,10 @@ final class Tls {
 
     private static final String BEFORE_HANDSHAKE = "SSL_NULL_WITH_NULL_NULL";
 
+    private static final ByteString USE_HTTPS = ByteString.fromString(
+            "HTTP/1.1 400 Bad Request\r\nContent-Type: application/problem+json\r\nConnection: close\r\n\r\n"
+                    + "{\"status\":400,\"title\":\"Bad Request\",\"detail\":\"this port speaks TLS: use https://\"}\n");
+
     /** What the peer has done besides sending data. */
     enum Ending {
         NONE,
@@ -48,6 +52,9 @@ final class Tls {
 
     private boolean isEstablished;
 
+    /** Null until a step has ended with {@link Ending#FAILURE}. */
+    private Exception failure;
+
     Tls(final Supplier<SSLEngine> engines) {
         this.engines = engines;
     }
@@ -55,6 +62,10 @@ final class Tls {
     /** Whether the handshake is over. Later steps are cheap. */
     boolean isEstablished() {
         return isEstablished;
+    }
+
+    Exception failure() {
+        return failure;
     }
 
     SSLSession session() {
@@ -65,6 +76,11 @@ final class Tls {
         final ByteBuffer input = ByteBuffer.wrap(bytes.toArray());
         ByteString plain = ByteString.emptyByteString();
         ByteString answer = ByteString.emptyByteString();
+        // A record of TLS begins with a byte below 32, and a request of HTTP with a capital letter.
+        if (engine == null && bytes.nonEmpty() && input.get(0) >= 'A' && input.get(0) <= 'Z') {
+            failure = new SSLException("it speaks HTTP without TLS");
+            return new Step(plain, USE_HTTPS, ByteString.emptyByteString(), Ending.FAILURE);
+        }
         try {
             if (engine == null) {
                 engine = engines.get();
@@ -94,6 +110,7 @@ final class Tls {
                 }
             }
         } catch (final SSLException | RuntimeException refused) {
+            failure = refused;
             return new Step(plain, answer.concat(goodbye()), ByteString.emptyByteString(), Ending.FAILURE);
         }
     }

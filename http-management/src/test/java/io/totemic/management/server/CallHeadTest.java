@@ -72,6 +72,7 @@ final class CallHeadTest {
                         USUAL.replace("batch", "../alive"),
                         USUAL.replace("batch", "%62atch"),
                         USUAL.replace("Host", "Hast"),
+                        USUAL.replace("k1:7627", "a:b:["),
                         USUAL.replace("abc", "a".repeat(CallHead.BYTES_MAX))))
                 .extracting(CallHeadTest::of)
                 .containsOnly(CallHead.Unusual.OTHER);
