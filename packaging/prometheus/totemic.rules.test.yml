@@ -279,3 +279,61 @@ tests:
             exp_annotations:
               summary: "a can no longer resolve the names of nodes that run"
               description: "The log names them. Restart no node until the name server or the names are repaired."
+
+  # Node a serves badly. Node b only has heartbeats that wait, and writes whose conditions do not hold.
+  - interval: 1m
+    input_series:
+      - {series: 'totemic_client_calls_total{instance="a",call="get",outcome="done"}', values: 0+90x10}
+      - {series: 'totemic_client_calls_total{instance="a",call="write",outcome="unknown"}', values: 0+10x10}
+      - {series: 'totemic_client_calls_total{instance="b",call="write",outcome="unmet"}', values: 0+10x10}
+      - {series: 'totemic_client_call_seconds_bucket{instance="a",call="write",le="1"}', values: 0+5x10}
+      - {series: 'totemic_client_call_seconds_bucket{instance="a",call="write",le="3"}', values: 0+10x10}
+      - {series: 'totemic_client_call_seconds_bucket{instance="a",call="write",le="+Inf"}', values: 0+10x10}
+      - {series: 'totemic_client_call_seconds_bucket{instance="b",call="heartbeat",le="3"}', values: 0+10x10}
+      - {series: 'totemic_client_call_seconds_bucket{instance="b",call="heartbeat",le="+Inf"}', values: 0+10x10}
+      - {series: 'totemic_state_sync_seconds_bucket{instance="a",le="1"}', values: 0+10x10}
+      - {series: 'totemic_state_sync_seconds_bucket{instance="a",le="+Inf"}', values: 0+10x10}
+      - {series: 'totemic_client_requests_refused_total{instance="a",status="401"}', values: 0+1x10}
+      - {series: 'totemic_client_requests_refused_total{instance="b",status="421"}', values: 0+1x10}
+      - {series: 'totemic_tls_handshakes_total{instance="a",outcome="failed"}', values: 0+1x10}
+      - {series: 'totemic_tls_handshakes_total{instance="b",outcome="abandoned"}', values: 0+1x10}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: TotemicCallsFail}
+      - eval_time: 9m
+        alertname: TotemicCallsFail
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: "10% of the calls to a fail"
+              description: "totemic status says whether quorum, a state or room is missing."
+      - {eval_time: 4m, alertname: TotemicCallsSlow}
+      - eval_time: 9m
+        alertname: TotemicCallsSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "One call to a in a hundred takes more than a second"
+              description: "Look at the syncs and the pauses of all nodes."
+      - {eval_time: 4m, alertname: TotemicSyncsSlow}
+      - eval_time: 9m
+        alertname: TotemicSyncsSlow
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: "The disk of a is slow to sync, and durable writes may wait for it"
+      - {eval_time: 4m, alertname: TotemicTokenRefused}
+      - eval_time: 9m
+        alertname: TotemicTokenRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, status: "401"}
+            exp_annotations:
+              summary: "A client keeps coming to a with a token that is not admitted"
+              description: "The log of the node has its address."
+      - {eval_time: 4m, alertname: TotemicHandshakesFail}
+      - eval_time: 9m
+        alertname: TotemicHandshakesFail
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, outcome: failed}
+            exp_annotations:
+              summary: "Handshakes of TLS with a keep ending as failed"
+              description: "The log of the node has the addresses and the reasons."

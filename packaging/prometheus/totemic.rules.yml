@@ -145,6 +145,49 @@ groups:
           summary: "{{ $labels.instance }} refuses clients, or makes them wait"
           description: "The log of the node says what the budget for clients had no room for."
 
+      - alert: TotemicCallsFail
+        expr: >
+          sum without (call, outcome) (rate(totemic_client_calls_total{outcome=~"unavailable|unknown|full"}[2m]))
+          / sum without (call, outcome) (rate(totemic_client_calls_total[2m])) > 0.05
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the calls to {{ $labels.instance }} fail"
+          description: "totemic status says whether quorum, a state or room is missing."
+
+      - alert: TotemicCallsSlow
+        expr: >
+          histogram_quantile(0.99,
+          sum without (call) (rate(totemic_client_call_seconds_bucket{call=~"get|write|publish|put-job"}[2m]))) > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "One call to {{ $labels.instance }} in a hundred takes more than a second"
+          description: "Look at the syncs and the pauses of all nodes."
+
+      - alert: TotemicSyncsSlow
+        expr: histogram_quantile(0.99, rate(totemic_state_sync_seconds_bucket[2m])) > 0.3
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is slow to sync, and durable writes may wait for it"
+
+      - alert: TotemicTokenRefused
+        expr: increase(totemic_client_requests_refused_total{status="401"}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A client keeps coming to {{ $labels.instance }} with a token that is not admitted"
+          description: "The log of the node has its address."
+
+      - alert: TotemicHandshakesFail
+        expr: increase(totemic_tls_handshakes_total{outcome=~"failed|overdue"}[2m]) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Handshakes of TLS with {{ $labels.instance }} keep ending as {{ $labels.outcome }}"
+          description: "The log of the node has the addresses and the reasons."
+
       # Each node reports the same figures of a queue. These alerts leave out the instance, so that each fires once.
       - alert: TotemicDeadJobs
         expr: max by (job, namespace, group) (totemic_queue_jobs{state="dead"}) > 0

@@ -12,6 +12,7 @@ import io.totemic.client.wire.Transport;
 import io.totemic.client.wire.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
 import io.totemic.management.server.CallHandler;
@@ -28,12 +29,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -89,7 +88,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         @Override
         public CompletionStage<Reply> answer(final Throwable failure, final Executor forShort) {
             if (refusal.isPresent()) {
-                return reply(refusal.get());
+                return refuse(refusal.get());
             }
             final CallBody.Outcome outcome = body.outcome(failure);
             if (outcome instanceof CallBody.Whole whole) {
@@ -99,19 +98,29 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                         .whenComplete((reply, fault) -> account.close());
             }
             account.close();
-            return reply(((CallBody.Refused) outcome).response());
+            return refuse(((CallBody.Refused) outcome).response());
+        }
+
+        private CallRecords.Caller caller() {
+            return new CallRecords.Caller(addressOf(request), rights);
+        }
+
+        private CompletionStage<Reply> refuse(final HttpResponse response) {
+            records.onRefused(caller(), response.status());
+            return CompletableFuture.completedFuture(new Reply(response, budget.open(ClientBudget.Use.HTTP)));
         }
 
         private CompletionStage<Reply> make(final byte[] json, final Executor forShort) {
+            final long beganNs = System.nanoTime();
             final boolean isBatch = name.equals(BATCH);
             final List<Call> calls;
             try {
                 calls = isBatch ? Gateway.CALLS.decodeCalls(json) : List.of(Gateway.CALLS.decodeCall(name, json));
             } catch (final IOException invalid) {
-                return reply(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
+                return refuse(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
             }
             if (!room.tryToServe(purposeOf(calls))) {
-                return reply(JsonAnswers.error(
+                return refuse(JsonAnswers.error(
                         StatusCodes.TOO_MANY_REQUESTS,
                         "the node has too many calls under way for its budget (totemic.clients.budget)"));
             }
@@ -121,7 +130,10 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
             return gateway.orElseThrow()
                     .call(calls, rights.orElseThrow(), () -> addressOf(request))
                     .thenCompose(answers -> CompletableFuture.supplyAsync(
-                            () -> respond(answers, isBatch, forms.orElseThrow()),
+                            () -> {
+                                records.onAnswered(caller(), calls, answers, System.nanoTime() - beganNs);
+                                return respond(answers, isBatch, forms.orElseThrow());
+                            },
                             executorFor(
                                     answers.stream()
                                             .mapToLong(Answer::contentBytes)
@@ -135,17 +147,21 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     private final Credentials credentials;
     private final ClientBudget budget;
     private final RequestBudget responses;
+    private final CallRecords records;
 
     /** Without a gateway, all requests are refused. */
     ClientRoutes(
             final ActorSystem<?> system,
             final Optional<Gateway> gateway,
             final AccessSettings access,
-            final ClientBudget budget) {
+            final ClientBudget budget,
+            final ServiceMeter meter) {
         this.system = system;
         this.gateway = gateway;
         this.budget = budget;
         credentials = new Credentials(access);
+        records = new CallRecords(meter);
+        meter.readTokensFrom(credentials::usesOfClientTokens);
         responses = new RequestBudget(system, budget);
     }
 
@@ -194,6 +210,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 request.entity().getContentLengthOption().orElse(0),
                 request.getAttribute(ConnectionRoom.KEY).orElseThrow());
         if (arrival.refusal.isPresent()) {
+            records.onRefused(arrival.caller(), arrival.refusal.get().status());
             return RequestBodies.refuse(arrival.refusal.get()).handler(system).apply(request);
         }
         return CallBody.read(request.entity(), arrival::add, system)
@@ -203,10 +220,6 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
 
     private Executor executorFor(final long bytes, final Executor forShort) {
         return bytes <= SHORT_BYTES ? forShort : system.executionContext();
-    }
-
-    private CompletionStage<Reply> reply(final HttpResponse refusal) {
-        return CompletableFuture.completedFuture(new Reply(refusal, budget.open(ClientBudget.Use.HTTP)));
     }
 
     /** Empty if the query names forms that this node does not know. */
@@ -225,10 +238,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     }
 
     private static String addressOf(final HttpRequest request) {
-        return request.getAttribute(AttributeKeys.remoteAddress)
-                .flatMap(RemoteAddress::getAddress)
-                .map(InetAddress::getHostAddress)
-                .orElse("");
+        return Credentials.addressOf(request).map(InetAddress::getHostAddress).orElse("");
     }
 
     private Optional<HttpResponse> denialOf(final HttpRequest request, final boolean hasToken) {
@@ -287,7 +297,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     }
 
     /** These calls keep no more than a few short fields of their body. */
-    private static boolean waitsForNews(final Call call) {
+    static boolean waitsForNews(final Call call) {
         return call instanceof Call.Heartbeat || call instanceof Call.Acquire || call instanceof Call.TakeJobs;
     }
 
@@ -326,23 +336,16 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     }
 
     private static StatusCode statusOf(final Answer answer) {
-        if (answer instanceof Answer.NotDone notDone) {
-            return switch (notDone.reason()) {
-                case UNKNOWN -> StatusCodes.GATEWAY_TIMEOUT;
-                case NOT_QUORATE, NOT_READY, FORGOTTEN -> StatusCodes.SERVICE_UNAVAILABLE;
-                case FULL -> StatusCodes.INSUFFICIENT_STORAGE;
-                case REFUSED ->
-                    Refusal.NOT_ALLOWED.name().equals(notDone.code())
-                            ? StatusCodes.FORBIDDEN
-                            : StatusCodes.UNPROCESSABLE_CONTENT;
-            };
-        }
-        if (answer instanceof Answer.SessionEnded) {
-            return StatusCodes.GONE;
-        }
-        return answer instanceof Answer.Unmet || answer instanceof Answer.StaleToken
-                ? StatusCodes.CONFLICT
-                : StatusCodes.OK;
+        return switch (CallRecords.outcomeOf(answer)) {
+            case DONE -> StatusCodes.OK;
+            case UNMET -> StatusCodes.CONFLICT;
+            case SESSION_ENDED -> StatusCodes.GONE;
+            case NOT_ALLOWED -> StatusCodes.FORBIDDEN;
+            case REFUSED -> StatusCodes.UNPROCESSABLE_CONTENT;
+            case FULL -> StatusCodes.INSUFFICIENT_STORAGE;
+            case UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
+            case UNKNOWN -> StatusCodes.GATEWAY_TIMEOUT;
+        };
     }
 
     @Override

@@ -17,6 +17,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.gateway.Gateway;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.TlsEngines;
 import io.totemic.management.access.UnusableFileException;
@@ -245,7 +246,8 @@ public final class ManagementServer {
         final ClientBudget budget = node.journal().host().clients();
         final Occupancy occupancy = new Occupancy(budget, connectionsMax(), System::nanoTime);
         gateway = gatewayOf(occupancy);
-        final ClientRoutes clients = new ClientRoutes(system, gateway, settings.access(), budget);
+        final ServiceMeter meter = node.journal().host().service();
+        final ClientRoutes clients = new ClientRoutes(system, gateway, settings.access(), budget, meter);
         end.thenRun(clients::close);
         final Function<HttpRequest, CompletionStage<HttpResponse>> others = prepared.routes;
         final Function<HttpRequest, CompletionStage<HttpResponse>> all =
@@ -253,7 +255,7 @@ public final class ManagementServer {
         loop = new SocketLoop();
         system.getWhenTerminated().thenRunAsync(loop::stop, Runnable::run);
         final Duration patience = system.settings().config().getDuration("totemic.management.request-patience");
-        final Port.Shared shared = new Port.Shared(system, loop, budget, occupancy, patience, clients, all);
+        final Port.Shared shared = new Port.Shared(system, loop, budget, meter, occupancy, patience, clients, all);
         final CompletionStage<InetSocketAddress> plain =
                 bind(settings.host(), settings.port(), Optional.empty(), shared);
         final CompletionStage<Void> secure = settings.access()

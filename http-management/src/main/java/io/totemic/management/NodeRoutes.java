@@ -60,7 +60,7 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         question = new ViewQuestion(node.views(), viewTimeout, system.executionContext());
         origins =
                 new OriginGuard(cluster.names(), system.settings().config().getStringList("totemic.management.hosts"));
-        rates = new RateHistory(node.journal().meter());
+        rates = new RateHistory(node.journal());
         streams = new EventStreams(new Pulse(system, this::lastEvent).beats());
         metrics = new MetricsRoutes(question, node, cluster.name());
         budget = new RequestBudget(system, node.journal().host().clients());

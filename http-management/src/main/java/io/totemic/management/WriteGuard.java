@@ -4,8 +4,11 @@
  */
 package io.totemic.management;
 
+import io.totemic.log.LogLimit;
+import io.totemic.log.NodeLoggers;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;
+import io.totemic.protocol.Shown;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -14,10 +17,15 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.slf4j.Logger;
 
 /** Lets only those requests change something that have the token or a client certificate. */
 final class WriteGuard extends AllDirectives {
 
+    private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
+    private static final int LINES_A_MINUTE_MAX = 10;
+
+    private final LogLimit lines = new LogLimit(LINES_A_MINUTE_MAX, System::nanoTime);
     private final Credentials credentials;
     private final boolean hasCredentials;
     private final boolean isWritable;
@@ -56,8 +64,12 @@ final class WriteGuard extends AllDirectives {
                 credentials.senderOf(request).map(change).orElseGet(() -> RequestBodies.refuse(refusal(request))));
     }
 
-    private static HttpResponse refusal(final HttpRequest request) {
+    private HttpResponse refusal(final HttpRequest request) {
         final String what = request.method().isSafe() ? "reading data" : "a change";
+        lines.admit("Refused a request from "
+                        + Credentials.addressOf(request).map(Shown::address).orElse("an unknown address") + ": " + what
+                        + " needs the credentials of operators, over HTTPS or loopback")
+                .ifPresent(LOG::warn);
         return Credentials.isPrivate(request)
                 ? JsonAnswers.error(
                                 StatusCodes.UNAUTHORIZED,

@@ -32,13 +32,13 @@ import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A new key with a certificate for 127.0.0.1 and shop_keeper_1. */
-record Identity(KeyPair keys, X509Certificate certificate) {
+public record Identity(KeyPair keys, X509Certificate certificate) {
 
-    static Identity authority(final String name) throws Exception {
+    public static Identity authority(final String name) throws Exception {
         return create(name, "EC", null);
     }
 
-    Identity issue(final String name, final String algorithm) throws Exception {
+    public Identity issue(final String name, final String algorithm) throws Exception {
         return create(name, algorithm, this);
     }
 
@@ -66,7 +66,7 @@ record Identity(KeyPair keys, X509Certificate certificate) {
         return new Identity(keys, new JcaX509CertificateConverter().getCertificate(signed));
     }
 
-    Path writeCertificate(final Path file) throws IOException {
+    public Path writeCertificate(final Path file) throws IOException {
         return write(file, certificate);
     }
 
@@ -85,6 +85,11 @@ record Identity(KeyPair keys, X509Certificate certificate) {
 
     /** A client that trusts this authority, and shows {@code own} unless that is null. */
     HttpClient client(final Identity own) throws Exception {
+        return HttpClient.newBuilder().sslContext(context(own)).build();
+    }
+
+    /** The same for either side of a connection. */
+    public SSLContext context(final Identity own) throws Exception {
         final KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         store.setCertificateEntry("authority", certificate);
@@ -97,6 +102,6 @@ record Identity(KeyPair keys, X509Certificate certificate) {
         trusted.init(store);
         final SSLContext context = SSLContext.getInstance("TLS");
         context.init(shown.getKeyManagers(), trusted.getTrustManagers(), null);
-        return HttpClient.newBuilder().sslContext(context).build();
+        return context;
     }
 }

@@ -56,6 +56,18 @@ public final class Durations {
             return new Snapshot(boundsNs, more, sumNs - earlier.sumNs);
         }
 
+        /** The same durations in a third of the buckets, with the bounds 10 µs, 30 µs, 100 µs, and so on. */
+        public Snapshot coarse() {
+            final int step = 3;
+            final long[] bounds = new long[boundsNs.length / step + 1];
+            Arrays.setAll(bounds, i -> boundsNs[i * step]);
+            final long[] joined = new long[bounds.length + 1];
+            for (int i = 0; i < counts.length; i++) {
+                joined[(i + step - 1) / step] += counts[i];
+            }
+            return new Snapshot(bounds, joined, sumNs);
+        }
+
         /**
          * The duration that {@code share} of all do not exceed, estimated within its bucket; 0 if there are none.
          *

@@ -17,6 +17,7 @@ import java.util.Set;
 
 /** What a node has or lacks on its host at the moment. Safe from any thread. */
 public final class HostConditions {
+    private final ServiceMeter service = new ServiceMeter();
     private volatile LinkState link = new LinkState(Map.of(), "", List.of(), Map.of(), Set.of());
     private volatile ClientBudget clients = new ClientBudget(0);
     private volatile Optional<NextStart> nextStart = Optional.empty();
@@ -91,6 +92,11 @@ public final class HostConditions {
     /** The memory for the clients of the node. */
     public ClientBudget clients() {
         return clients;
+    }
+
+    /** What those clients get over HTTP. */
+    public ServiceMeter service() {
+        return service;
     }
 
     /** From now on, the node is ready only while it serves Corosync's clients. */

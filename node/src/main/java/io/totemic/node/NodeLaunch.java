@@ -145,7 +145,7 @@ record NodeLaunch(
             final CompletionStage<Done> ended = terminated;
             ended.whenComplete((done, failure) -> directory.close());
             system.classicSystem().registerOnTermination(directory::close);
-            resources.open(config, directory, blocking);
+            resources.open(config, directory, blocking, journal.host().service()::onSync);
             return directory.stored();
         } catch (final RuntimeException unusable) {
             links.close();

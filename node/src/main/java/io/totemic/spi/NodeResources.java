@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** The files, memory and threads that all services on one node share. Safe from any thread. */
@@ -64,11 +65,15 @@ public final class NodeResources implements Replicas.Source {
     }
 
     /** Sets what replicas need to know about this node. Called before the first of them joins its group. */
-    public void open(final ClusterConfig config, final StateDirectory directory, final Executor blocking) {
+    public void open(
+            final ClusterConfig config,
+            final StateDirectory directory,
+            final Executor blocking,
+            final LongConsumer onSync) {
         lives = directory.stored().lives();
         configured = NodeSet.copyOf(
                 config.nodeList().nodes().stream().map(NodeConfig::nodeId).toList());
-        directory.mount(files, blocking);
+        directory.mount(files, blocking, onSync);
     }
 
     /** The memory that the replicas on this node share. */

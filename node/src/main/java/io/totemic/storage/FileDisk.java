@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 
 /** A directory of the file system. It is created with its first file, and only its owner can read that. */
 @InternalApi
@@ -26,9 +27,16 @@ public final class FileDisk implements Disk {
 
     private final Path directory;
     private final Executor blocking;
+    private final LongConsumer onSync;
 
     /** Touches nothing yet. {@code blocking} runs the tasks. */
     public FileDisk(final Path directory, final Executor blocking) {
+        this(directory, blocking, tookNs -> {});
+    }
+
+    /** The same, and tells {@code onSync} how many ns each sync of a file has taken. */
+    public FileDisk(final Path directory, final Executor blocking, final LongConsumer onSync) {
+        this.onSync = onSync;
         this.directory = directory.toAbsolutePath();
         this.blocking = blocking;
     }
@@ -56,8 +64,13 @@ public final class FileDisk implements Disk {
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
         }
-        return new OpenFile(PrivateFiles.open(
-                directory.resolve(name), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+        return new OpenFile(
+                PrivateFiles.open(
+                        directory.resolve(name),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.READ,
+                        StandardOpenOption.WRITE),
+                onSync);
     }
 
     @Override
@@ -82,7 +95,7 @@ public final class FileDisk implements Disk {
         return directory.resolve(name).toString();
     }
 
-    private record OpenFile(FileChannel channel) implements Disk.File {
+    private record OpenFile(FileChannel channel, LongConsumer onSync) implements Disk.File {
         @Override
         public long sizeBytes() throws IOException {
             return channel.size();
@@ -121,7 +134,9 @@ public final class FileDisk implements Disk {
 
         @Override
         public void sync() throws IOException {
+            final long beganNs = System.nanoTime();
             channel.force(false);
+            onSync.accept(System.nanoTime() - beganNs);
         }
 
         @Override

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** The directory for the persistent state of a node, which one process at a time has open for that node. */
@@ -173,10 +174,10 @@ public final class StateDirectory implements AutoCloseable {
         return stored;
     }
 
-    /** Gives the durable replicas their files. */
-    public void mount(final RecordFiles files, final Executor blocking) {
+    /** Gives the durable replicas their files. {@code onSync} receives the ns that each sync has taken. */
+    public void mount(final RecordFiles files, final Executor blocking, final LongConsumer onSync) {
         files.noteStrays(strays);
-        files.mount(new FileDisk(own.replicas(), blocking));
+        files.mount(new FileDisk(own.replicas(), blocking, onSync));
     }
 
     @Override

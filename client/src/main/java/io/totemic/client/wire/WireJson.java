@@ -32,10 +32,11 @@ import io.totemic.replicated.Place;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Calls and answers as JSON. A call with an unknown field is refused, since that may be a mistyped condition. An answer
@@ -78,19 +79,24 @@ public final class WireJson {
     /** The names of all calls that this object reads. */
     public final List<String> names;
 
+    private final Map<Class<?>, String> namesByType = new LinkedHashMap<>();
     private final ObjectMapper decoder = mapper(TOKENS_MAX);
 
     /** Reads the calls of the Java client, and these. Each of them has a {@link JsonTypeName}. */
     public WireJson(final List<Class<? extends Call>> more) {
         more.forEach(decoder::registerSubtypes);
-        names = Stream.concat(
-                        Arrays.stream(Call.class
-                                        .getAnnotation(JsonSubTypes.class)
-                                        .value())
-                                .map(JsonSubTypes.Type::name),
-                        more.stream().map(call -> call.getAnnotation(JsonTypeName.class)
-                                .value()))
-                .toList();
+        for (final JsonSubTypes.Type type :
+                Call.class.getAnnotation(JsonSubTypes.class).value()) {
+            namesByType.put(type.value(), type.name());
+        }
+        more.forEach(type ->
+                namesByType.put(type, type.getAnnotation(JsonTypeName.class).value()));
+        names = List.copyOf(namesByType.values());
+    }
+
+    /** The name of a call that this object has read. */
+    public String nameOf(final Call call) {
+        return namesByType.get(call.getClass());
     }
 
     private static ObjectMapper mapper(final long tokensMax) {

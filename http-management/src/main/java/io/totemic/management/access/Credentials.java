@@ -6,6 +6,7 @@ package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.gateway.Rights;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import java.net.InetAddress;
@@ -69,7 +70,8 @@ public final class Credentials {
                 || addressOf(request).filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
-    private static Optional<InetAddress> addressOf(final HttpRequest request) {
+    /** Where the request has come from. */
+    public static Optional<InetAddress> addressOf(final HttpRequest request) {
         return request.getAttribute(AttributeKeys.remoteAddress).flatMap(RemoteAddress::getAddress);
     }
 
@@ -84,6 +86,11 @@ public final class Credentials {
     /** The rights of the client that has sent the request; empty if it has no token for clients. */
     public Optional<Rights> rightsOf(final HttpRequest request) {
         return bearerOf(request).filter(given -> isPrivate(request)).flatMap(clients::rightsOf);
+    }
+
+    /** When each token for clients was last used. */
+    public List<ServiceMeter.TokenUse> usesOfClientTokens() {
+        return clients.uses();
     }
 
     private Map<String, Rights> clientTokens() {

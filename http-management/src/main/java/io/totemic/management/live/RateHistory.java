@@ -4,7 +4,7 @@
  */
 package io.totemic.management.live;
 
-import io.totemic.journal.RingMeter;
+import io.totemic.journal.NodeJournal;
 import io.totemic.protocol.SteadyClock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -21,19 +21,19 @@ public final class RateHistory {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final int SAMPLES = 600;
 
-    private final RingMeter meter;
+    private final NodeJournal journal;
     private final ArrayDeque<RateSample> samples = new ArrayDeque<>(SAMPLES);
     private final SteadyClock clock;
     private RateSample.Reading last;
     private Cancellable timer;
 
     /** A history that does not measure yet. */
-    public RateHistory(final RingMeter meter) {
-        this(meter, new SteadyClock(System::currentTimeMillis, System::nanoTime));
+    public RateHistory(final NodeJournal journal) {
+        this(journal, new SteadyClock(System::currentTimeMillis, System::nanoTime));
     }
 
-    RateHistory(final RingMeter meter, final SteadyClock clock) {
-        this.meter = meter;
+    RateHistory(final NodeJournal journal, final SteadyClock clock) {
+        this.journal = journal;
         this.clock = clock;
     }
 
@@ -55,7 +55,7 @@ public final class RateHistory {
     }
 
     synchronized void measure(final long nowMs, final long nowNs) {
-        final RateSample.Reading reading = RateSample.Reading.of(meter, nowMs, nowNs);
+        final RateSample.Reading reading = RateSample.Reading.of(journal, nowMs, nowNs);
         if (last != null) {
             if (samples.size() == SAMPLES) {
                 samples.removeFirst();

@@ -6,6 +6,7 @@ package io.totemic.management.live;
 
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.totemic.journal.Durations;
+import io.totemic.journal.NodeJournal;
 import io.totemic.journal.RingMeter;
 import io.totemic.journal.RingMeter.Counter;
 import io.totemic.protocol.message.OrfToken;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
  * @param deliveredMessages messages of all nodes per second that were delivered here
  * @param deliveredBytes bytes of these messages per second
  * @param backlogMessages messages that waited at all members at the end
+ * @param service what the clients of this node have got
  */
 @JsonPropertyOrder({
     "atMs",
@@ -36,7 +38,8 @@ import java.util.concurrent.TimeUnit;
     "sentMessages",
     "deliveredMessages",
     "deliveredBytes",
-    "backlogMessages"
+    "backlogMessages",
+    "service"
 })
 public record RateSample(
         long atMs,
@@ -48,10 +51,37 @@ public record RateSample(
         long sentMessages,
         long deliveredMessages,
         long deliveredBytes,
-        int backlogMessages) {
+        int backlogMessages,
+        ServiceSample service) {
 
-    private static final double MEDIAN = 0.5;
-    private static final double NEARLY_ALL = 0.99;
+    static final double MEDIAN = 0.5;
+    static final double NEARLY_ALL = 0.99;
+
+    /** A sample of a node without clients. */
+    public RateSample(
+            final long atMs,
+            final long rotations,
+            final Long rotationP50Us,
+            final Long rotationP99Us,
+            final Long safeP50Us,
+            final Long safeP99Us,
+            final long sentMessages,
+            final long deliveredMessages,
+            final long deliveredBytes,
+            final int backlogMessages) {
+        this(
+                atMs,
+                rotations,
+                rotationP50Us,
+                rotationP99Us,
+                safeP50Us,
+                safeP99Us,
+                sentMessages,
+                deliveredMessages,
+                deliveredBytes,
+                backlogMessages,
+                ServiceSample.NONE);
+    }
 
     /** The counters at one moment. */
     record Reading(
@@ -62,9 +92,11 @@ public record RateSample(
             long sentMessages,
             long deliveredMessages,
             long deliveredBytes,
-            int backlogMessages) {
+            int backlogMessages,
+            ServiceSample.Reading service) {
 
-        static Reading of(final RingMeter meter, final long atMs, final long atNs) {
+        static Reading of(final NodeJournal journal, final long atMs, final long atNs) {
+            final RingMeter meter = journal.meter();
             return new Reading(
                     atMs,
                     atNs,
@@ -73,7 +105,8 @@ public record RateSample(
                     meter.get(Counter.SENT_MESSAGES),
                     meter.get(Counter.DELIVERED_MESSAGES),
                     meter.get(Counter.DELIVERED_BYTES),
-                    meter.token().map(OrfToken::backlogMessages).orElse(0));
+                    meter.token().map(OrfToken::backlogMessages).orElse(0),
+                    ServiceSample.Reading.of(journal.host().service()));
         }
     }
 
@@ -91,7 +124,8 @@ public record RateSample(
                 Math.round((to.sentMessages - from.sentMessages) / seconds),
                 Math.round((to.deliveredMessages - from.deliveredMessages) / seconds),
                 Math.round((to.deliveredBytes - from.deliveredBytes) / seconds),
-                to.backlogMessages);
+                to.backlogMessages,
+                ServiceSample.between(from.service, to.service, seconds));
     }
 
     RateSample movedBy(final long ms) {
@@ -105,10 +139,11 @@ public record RateSample(
                 sentMessages,
                 deliveredMessages,
                 deliveredBytes,
-                backlogMessages);
+                backlogMessages,
+                service);
     }
 
-    private static Long micros(final Durations.Snapshot durations, final double share) {
+    static Long micros(final Durations.Snapshot durations, final double share) {
         return durations.count() == 0 ? null : TimeUnit.NANOSECONDS.toMicros(durations.quantileNs(share));
     }
 }

@@ -82,19 +82,28 @@ final class MetricFamilies {
 
     /** Durations, in seconds. */
     void histogram(final String name, final String help, final Durations.Snapshot durations) {
+        histogram(name, help, Map.of(Labels.EMPTY, durations));
+    }
+
+    /** One histogram for each set of labels. */
+    void histogram(final String name, final String help, final Map<Labels, Durations.Snapshot> values) {
+        final HistogramSnapshot.Builder histogram =
+                HistogramSnapshot.builder().name(PREFIX + name).help(help);
+        values.forEach((labels, durations) -> histogram.dataPoint(HistogramDataPointSnapshot.builder()
+                .labels(labels)
+                .classicHistogramBuckets(bucketsOf(durations))
+                .sum(durations.sumNs() / NS_PER_S)
+                .build()));
+        all.add(histogram.build());
+    }
+
+    private static ClassicHistogramBuckets bucketsOf(final Durations.Snapshot durations) {
         final double[] bounds = new double[durations.counts().length];
         for (int i = 0; i < durations.boundsNs().length; i++) {
             bounds[i] = durations.boundsNs()[i] / NS_PER_S;
         }
         bounds[bounds.length - 1] = Double.POSITIVE_INFINITY;
-        all.add(HistogramSnapshot.builder()
-                .name(PREFIX + name)
-                .help(help)
-                .dataPoint(HistogramDataPointSnapshot.builder()
-                        .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, durations.counts()))
-                        .sum(durations.sumNs() / NS_PER_S)
-                        .build())
-                .build());
+        return ClassicHistogramBuckets.of(bounds, durations.counts());
     }
 
     private static Map<Labels, Double> labelled(final String label, final Map<String, ? extends Number> values) {

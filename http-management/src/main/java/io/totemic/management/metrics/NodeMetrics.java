@@ -56,6 +56,7 @@ public final class NodeMetrics {
         StateMetrics.addCountsTo(metrics.families, sources.counts());
         metrics.clients();
         ClientMetrics.addTo(metrics.families, sources.clients());
+        ServiceMetrics.addTo(metrics.families, sources.host().service());
         metrics.nextStart();
         metrics.certificate();
         metrics.disk();

@@ -5,6 +5,7 @@
 package io.totemic.management.server;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.management.socket.Duplex;
 import io.totemic.management.socket.Handshakes;
 import io.totemic.management.socket.Listener;
@@ -44,6 +45,7 @@ public final class Port {
             ActorSystem<?> system,
             SocketLoop loop,
             ClientBudget budget,
+            ServiceMeter meter,
             Occupancy occupancy,
             Duration patience,
             CallHandler clients,
@@ -69,7 +71,7 @@ public final class Port {
             final Optional<Supplier<SSLEngine>> tls) {
         loop = shared.loop;
         occupancy = shared.occupancy;
-        handshakes = tls.map(Handshakes::new);
+        handshakes = tls.map(engines -> new Handshakes(engines, shared.meter));
         ofConnections = new CallConnection.Shared(
                 loop, shared.clients, shared.patience, new PekkoConnections(shared, settings, tls.isPresent()));
         final List<Inet.SocketOption> options = new ArrayList<>();

@@ -5,6 +5,7 @@
 package io.totemic.management.socket;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.journal.ServiceMeter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -68,10 +69,11 @@ public final class Duplex {
     private final SelectionKey key;
     private final Payer payer;
 
-    /** Both are null without TLS. */
+    /** The next three are null without TLS. */
     private final Handshakes handshakes;
 
     private final Tls tls;
+    private final Handshakes.Attempt attempt;
 
     private State state = State.OPEN;
     private ByteString undecrypted = NOTHING;
@@ -111,6 +113,8 @@ public final class Duplex {
         this.payer = payer;
         this.handshakes = handshakes.orElse(null);
         tls = handshakes.map(Handshakes::begin).orElse(null);
+        attempt =
+                tls == null ? null : this.handshakes.attemptOf(channel.socket().getInetAddress());
         isEstablished = tls == null;
         key = loop.register(channel, SelectionKey.OP_READ, new Events());
     }
@@ -194,6 +198,10 @@ public final class Duplex {
         state = State.CLOSED;
         onDeadline = null;
         Optional.ofNullable(leaveLine).ifPresent(Runnable::run);
+        if (attempt != null) {
+            // A balancer that checks TLS leaves at once after its last step, which may still wait in line.
+            attempt.onClosed(hasAnsweredHello && leaveLine == null);
+        }
         if (!unsent.isEmpty()) {
             dropSendBuffer();
         }
@@ -310,6 +318,7 @@ public final class Duplex {
             onStep(input.size(), tls.receive(input));
             return;
         }
+        attempt.onBytes();
         inLineSinceNs = System.nanoTime();
         leaveLine = handshakes.inTurn(!hasAnsweredHello, () -> {
             final Tls.Step step = tls.receive(input);
@@ -322,6 +331,11 @@ public final class Duplex {
         if (state == State.OPEN) {
             isEstablished = tls.isEstablished();
             hasAnsweredHello |= !step.answer().isEmpty();
+            if (isEstablished) {
+                attempt.end(ServiceMeter.Handshake.ESTABLISHED);
+            } else if (step.ending() == Tls.Ending.FAILURE) {
+                attempt.onFailed(tls.failure());
+            }
             onStep(inputBytes, step);
             advance();
         }
@@ -379,7 +393,10 @@ public final class Duplex {
 
         @Override
         public void onTick(final long nowNs) {
-            if (nowNs - movedAtNs > quietMaxNs || (leaveLine != null && nowNs - inLineSinceNs > IN_LINE_MAX_NS)) {
+            if (leaveLine != null && state == State.OPEN && nowNs - inLineSinceNs > IN_LINE_MAX_NS) {
+                attempt.onOverdue();
+                abort();
+            } else if (nowNs - movedAtNs > quietMaxNs) {
                 abort();
             } else if (onDeadline != null && nowNs - deadlineNs >= 0) {
                 final Runnable action = onDeadline;

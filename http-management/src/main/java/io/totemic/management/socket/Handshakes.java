@@ -6,7 +6,12 @@ package io.totemic.management.socket;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
+import io.totemic.journal.ServiceMeter;
+import io.totemic.log.LogLimit;
+import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Shown;
 import io.totemic.threads.ThreadShortage;
+import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -14,6 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
 
 /**
  * Makes the handshakes of TLS on threads of their own, and on at most half of the processors. So a crowd that arrives
@@ -21,6 +28,9 @@ import javax.net.ssl.SSLEngine;
  */
 @InternalApi
 public final class Handshakes {
+    private static final Logger LOG = NodeLoggers.get("totemic.CLIENT");
+    private static final int LINES_A_MINUTE_MAX = 10;
+    private static final int REASON_CHARS_MAX = 200;
     private static final long IDLE_S = 10;
 
     /** A handshake that is half done comes before a new one, or under load none would end in time. */
@@ -34,15 +44,70 @@ public final class Handshakes {
         }
     }
 
+    /** Counts and logs the handshake of one connection. A bare check of the port has none. Part of the loop. */
+    final class Attempt {
+        private final String peer;
+        private boolean isUnderWay;
+        private long beganNs;
+
+        private Attempt(final String peer) {
+            this.peer = peer;
+        }
+
+        /** Bytes of the handshake have come. */
+        void onBytes() {
+            beganNs = isUnderWay ? beganNs : System.nanoTime();
+            isUnderWay = true;
+        }
+
+        void onFailed(final Exception why) {
+            // Any other exception may be a fault of this node, and needs its stack.
+            final Exception stack = why instanceof SSLException ? null : why;
+            end(ServiceMeter.Handshake.FAILED);
+            lines.admit("The handshake of TLS with " + peer + " has failed: "
+                            + Shown.text(Shown.beginning(String.valueOf(why.getMessage()), REASON_CHARS_MAX)))
+                    .ifPresent(line -> LOG.warn(line, stack));
+        }
+
+        void onOverdue() {
+            end(ServiceMeter.Handshake.OVERDUE);
+            lines.admit("The handshake of TLS with " + peer + " was given up, because it has waited too long for its"
+                            + " turn: too many clients connect at once for the processors of this node")
+                    .ifPresent(LOG::warn);
+        }
+
+        /** The connection is closed. Some clients that refuse the certificate leave without an alert. */
+        void onClosed(final boolean wasTurnOfClient) {
+            if (isUnderWay && wasTurnOfClient) {
+                lines.admit("The handshake of TLS with " + peer
+                                + " has failed: the client has not completed it, perhaps"
+                                + " because it does not trust the certificate")
+                        .ifPresent(LOG::warn);
+            }
+            end(ServiceMeter.Handshake.ABANDONED);
+        }
+
+        /** Only the first outcome counts. */
+        void end(final ServiceMeter.Handshake outcome) {
+            if (isUnderWay) {
+                isUnderWay = false;
+                meter.onHandshake(outcome, System.nanoTime() - beganNs);
+            }
+        }
+    }
+
     private final Supplier<SSLEngine> engines;
+    private final ServiceMeter meter;
+    private final LogLimit lines = new LogLimit(LINES_A_MINUTE_MAX, System::nanoTime);
     private final AtomicLong lastTurn = new AtomicLong();
 
     /** Each connection has at most one turn in the line. The threads end by themselves. */
     private final ThreadPoolExecutor line;
 
     /** {@code engines} makes the engine for one connection. */
-    public Handshakes(final Supplier<SSLEngine> engines) {
+    public Handshakes(final Supplier<SSLEngine> engines, final ServiceMeter meter) {
         this.engines = engines;
+        this.meter = meter;
         final int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
         line = new ThreadPoolExecutor(
                 threads,
@@ -56,6 +121,10 @@ public final class Handshakes {
 
     Tls begin() {
         return new Tls(engines);
+    }
+
+    Attempt attemptOf(final InetAddress peer) {
+        return new Attempt(Shown.address(peer));
     }
 
     /** Returns what takes the step out of the line, if it still waits there. */

@@ -39,7 +39,49 @@ const PLOTS = [
       ["safeP50Us", "median"],
     ],
   },
+  // The plots of the service are shown only once they have something to show.
+  {
+    title: "Calls of clients per second",
+    show: count,
+    isOptional: true,
+    lines: [
+      ["calls", "answered"],
+      ["failedCalls", "failed"],
+    ],
+  },
+  {
+    title: "Time of a call",
+    show: micros,
+    isLogarithmic: true,
+    isOptional: true,
+    lines: [
+      ["callP99Us", "p99"],
+      ["callP50Us", "median"],
+    ],
+  },
+  {
+    title: "Time of a sync to disk",
+    show: micros,
+    isLogarithmic: true,
+    isOptional: true,
+    lines: [
+      ["syncP99Us", "p99"],
+      ["syncP50Us", "median"],
+    ],
+  },
+  {
+    title: "Handshakes per second",
+    show: count,
+    isOptional: true,
+    lines: [
+      ["handshakes", "established"],
+      ["failedHandshakes", "failed"],
+    ],
+  },
+  {title: "Refusals per second", show: count, isOptional: true, lines: [["refusals", "refused"]]},
 ];
+
+const flat = (sample) => ({...sample, ...sample.service});
 
 export class Plots {
   #samples = [];
@@ -53,7 +95,7 @@ export class Plots {
 
   /** Replaces all samples. */
   reset(samples) {
-    this.#samples = samples;
+    this.#samples = samples.map(flat);
     this.#draw();
   }
 
@@ -62,7 +104,7 @@ export class Plots {
     if (sample) {
       // Later samples exist if the clock of the node has been set back.
       const isShown = (each) => each.atMs < sample.atMs && each.atMs > sample.atMs - SPANS_MS.at(-1);
-      this.#samples = [...this.#samples.filter(isShown), sample];
+      this.#samples = [...this.#samples.filter(isShown), flat(sample)];
     }
     this.#draw();
   }
@@ -92,7 +134,7 @@ export class Plots {
       this.#draw();
     });
     place.append(figure);
-    return {plot, drawing, top, bottom, time, values};
+    return {plot, figure, drawing, top, bottom, time, values};
   }
 
   #endMs() {
@@ -111,9 +153,10 @@ export class Plots {
     const endMs = this.#endMs();
     this.#chooseSpan(endMs);
     const read = this.#readMs === null ? this.#samples.at(-1) : nearest(this.#samples, this.#readMs);
-    for (const {plot, drawing, top, bottom, time, values} of this.#drawn) {
+    for (const {plot, figure, drawing, top, bottom, time, values} of this.#drawn) {
       const measured = this.#samples.flatMap((sample) => plot.lines.map(([key]) => sample[key] ?? 0));
       const highest = Math.max(0, ...measured);
+      figure.hidden = Boolean(plot.isOptional) && highest === 0;
       const axis = plot.isLogarithmic ? logarithmic(measured.filter((value) => value > 0)) : linear(highest);
       const x = (sample) => WIDTH * (1 - (endMs - sample.atMs) / this.#spanMs);
       const y = (value) => HEIGHT - 1 - (HEIGHT - TOP - 1) * axis.share(value);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SteadyClock;
@@ -23,7 +24,7 @@ final class RateHistoryTest {
 
     private final NodeJournal journal = new NodeJournal();
     private final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
-    private final RateHistory history = new RateHistory(journal.meter());
+    private final RateHistory history = new RateHistory(journal);
 
     @Test
     void shouldMeasureWhatHappensWithinASecond() {
@@ -55,12 +56,26 @@ final class RateHistoryTest {
     @Test
     void shouldMoveItsSamplesWhenTheClockIsSet() {
         final AtomicLong wallMs = new AtomicLong();
-        final RateHistory stepped = new RateHistory(journal.meter(), new SteadyClock(wallMs::get, () -> 0));
+        final RateHistory stepped = new RateHistory(journal, new SteadyClock(wallMs::get, () -> 0));
         stepped.measure(1_000, 0);
         stepped.measure(2_000, SECOND_NS);
         wallMs.set(60_000);
 
         assertThat(stepped.samples()).containsExactly(stepped.latest());
         assertThat(stepped.latest().atMs()).isEqualTo(62_000);
+    }
+
+    @Test
+    void shouldShowTheServiceWithoutTheWaitsOfHeartbeats() {
+        final ServiceMeter service = journal.host().service();
+        history.measure(1_000, 0);
+        service.onCall("get", ServiceMeter.Outcome.DONE, 2_000_000, false);
+        service.onCall("heartbeat", ServiceMeter.Outcome.UNAVAILABLE, 1_000_000_000, true);
+        service.onRefused(401);
+        service.onRefused(421);
+        service.onHandshake(ServiceMeter.Handshake.OVERDUE, 0);
+        history.measure(2_000, 1_000_000_000);
+
+        assertThat(history.latest().service()).isEqualTo(new ServiceSample(2, 1, 1, 1_750L, 1_995L, 0, 1, null, null));
     }
 }

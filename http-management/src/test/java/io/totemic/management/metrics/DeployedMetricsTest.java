@@ -19,6 +19,7 @@ import io.totemic.budget.BudgetUse;
 import io.totemic.cpg.core.CpgCounters;
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
+import io.totemic.journal.ServiceMeter;
 import io.totemic.management.PlayedNode;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateUse;
@@ -124,7 +125,7 @@ final class DeployedMetricsTest {
                 "promtool is not installed (Debian package prometheus)");
         assertThat(promtool(null, "test", "rules", RULES + "/totemic.rules.test.yml"))
                 .contains("SUCCESS");
-        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("29 rules found");
+        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("34 rules found");
 
         final StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
         for (final String query : queries()) {
@@ -200,6 +201,9 @@ final class DeployedMetricsTest {
 
     private static List<MetricSnapshot> metrics(final NodeJournal journal) {
         final ClusterView view = PlayedNode.view();
+        final ServiceMeter service = journal.host().service();
+        service.onCall("get", ServiceMeter.Outcome.DONE, 1_000, false);
+        service.readTokensFrom(() -> List.of(new ServiceMeter.TokenUse(1, "billing", 1_000)));
         return NodeMetrics.of(new MetricSources(
                 "house",
                 view,
@@ -209,7 +213,7 @@ final class DeployedMetricsTest {
                 List.of(new Replicas.Status("orders", true, "")),
                 journal.page(),
                 journal.meter(),
-                new NodeJournal().host(),
+                journal.host(),
                 List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
                 new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
                 List.of(new StateUse("orders", "the map orders", Footprint.NONE, 0)),
