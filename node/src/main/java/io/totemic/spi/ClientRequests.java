@@ -20,10 +20,14 @@ import java.util.function.Supplier;
 /** Answers the calls of clients to the states of one type. Part of the actor of a gateway. */
 public interface ClientRequests {
 
-    /** A session. Running {@code onNews}, on any thread, has the gateway look at its waiting calls. */
-    record Session(long number, Runnable onNews) {
+    /**
+     * A session. Running {@code onNews}, on any thread, has the gateway look at its waiting calls.
+     *
+     * @param tenant the name of its token; empty for a token without limits
+     */
+    record Session(long number, Runnable onNews, String tenant) {
         /** Stands for the session of a call that has none. */
-        public static final Session NONE = new Session(-1, () -> {});
+        public static final Session NONE = new Session(-1, () -> {}, "");
     }
 
     /**

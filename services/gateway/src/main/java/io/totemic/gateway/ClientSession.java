@@ -204,8 +204,12 @@ final class ClientSession {
             return new Answer.Done();
         }
         onUnwatch(watch.id());
-        if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX || !allWatches.add(watch)) {
-            return Refusal.TOO_MANY_WATCHES.because("the session or its node has no room for another watch");
+        if (watches.size() >= Limits.WATCHES_IN_SESSION_MAX) {
+            return Refusal.TOO_MANY_WATCHES.because("a client can have at most " + Limits.WATCHES_IN_SESSION_MAX
+                    + " watches: watch a prefix instead of its keys");
+        }
+        if (!allWatches.add(watch)) {
+            return Refusal.TOO_MANY_WATCHES.because("the node has no room for another watch of its clients");
         }
         watches.put(watch.id(), watch);
         quietTimes.add(watch);

@@ -11,8 +11,10 @@ import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.WireJson;
 import io.totemic.map.Reason;
+import io.totemic.memory.SharedLimit;
 import io.totemic.spi.StateTypes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,8 @@ public final class Gateway implements AutoCloseable {
     /** How long {@link #dismissClients} takes on a healthy node, at most. */
     public static final Duration DISMISSED_WITHIN = Duration.ofSeconds(35);
 
-    private static final int PENDING_CALLS_MAX = 8_192;
+    private static final SharedLimit PENDING_CALLS = new SharedLimit(8_192);
+    private static final SharedLimit PENDING_WITH_URGENT = new SharedLimit(2 * PENDING_CALLS.most());
 
     /** Opens the state of a group on a keeper, or says why it does not. */
     public interface Keeping {
@@ -50,6 +53,7 @@ public final class Gateway implements AutoCloseable {
     private final Map<Long, List<CompletableFuture<Answer>>> pending = new LinkedHashMap<>();
     private final AtomicLong lastBatch = new AtomicLong();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
+    private final Map<String, Integer> pendingByTenant = new HashMap<>();
     private int pendingCalls;
     private boolean hasStopped;
 
@@ -103,7 +107,7 @@ public final class Gateway implements AutoCloseable {
                         || calls.get(0) instanceof Call.CheckStates
                         || calls.get(0) instanceof Call.ResumeSession);
         final long batch = lastBatch.incrementAndGet();
-        if (admit(batch, answers, isUrgent)) {
+        if (admit(batch, rights.name(), answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));
         } else {
             questions.forEach(question ->
@@ -111,24 +115,32 @@ public final class Gateway implements AutoCloseable {
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> {
-                    forget(batch);
+                    forget(batch, rights.name());
                     return answers.stream().map(CompletableFuture::join).toList();
                 });
     }
 
     private synchronized boolean admit(
-            final long batch, final List<CompletableFuture<Answer>> answers, final boolean isUrgent) {
-        if (hasStopped || pendingCalls >= (isUrgent ? 2 : 1) * PENDING_CALLS_MAX) {
+            final long batch,
+            final String tenant,
+            final List<CompletableFuture<Answer>> answers,
+            final boolean isUrgent) {
+        final SharedLimit limit = isUrgent ? PENDING_WITH_URGENT : PENDING_CALLS;
+        if (hasStopped || !limit.admits(pendingCalls, () -> pendingByTenant.getOrDefault(tenant, 0), 1)) {
             return false;
         }
         pending.put(batch, answers);
-        pendingCalls += answers.size();
+        count(tenant, answers.size());
         return true;
     }
 
-    private synchronized void forget(final long batch) {
-        pendingCalls -=
-                Optional.ofNullable(pending.remove(batch)).map(List::size).orElse(0);
+    private synchronized void forget(final long batch, final String tenant) {
+        Optional.ofNullable(pending.remove(batch)).ifPresent(answers -> count(tenant, -answers.size()));
+    }
+
+    private void count(final String tenant, final int calls) {
+        pendingCalls += calls;
+        pendingByTenant.merge(tenant, calls, Integer::sum);
     }
 
     private void onStopped() {

@@ -422,7 +422,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                             state -> stateCalls.make(question, state, Optional.ofNullable(session), link, arrivedNs),
                             () -> states.refuseAbsent(question, toState));
         } else if (call instanceof Call.OpenSession open) {
-            question.answer(sessions.refusalOfSession()
+            question.answer(sessions.refusalOfSession(question.rights())
                     .orElseGet(() -> sessions.open(open, question.rights(), canSessionsLast(), clock.nowNs())));
         } else if (call instanceof Call.CheckStates || call instanceof Call.ResumeSession) {
             question.answer(resumptions
@@ -443,7 +443,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
                 : resumptions.check(
                         ((Call.CheckStates) question.call()).states(),
-                        sessions.refusalOfSession().isPresent());
+                        sessions.refusalOfSession(question.rights()).isPresent());
     }
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {
@@ -478,7 +478,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private void acquire(
             final Question question, final Call.Acquire call, final ClientSession session, final long arrivedNs) {
-        sessions.refusalOfLocks(1).ifPresent(question::answer);
+        sessions.refusalOfLocks(question.rights(), 1).ifPresent(question::answer);
         if (session.visits.isPresent() && !Limits.isId(call.id())) {
             question.refuse(Reason.REFUSED, "id must be 0.." + Limits.NUMBER_MAX);
         } else if (session.visits

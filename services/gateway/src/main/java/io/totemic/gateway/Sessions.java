@@ -9,6 +9,7 @@ import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
+import io.totemic.memory.SharedLimit;
 import io.totemic.protocol.ClusterId;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
@@ -26,13 +27,15 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The sessions that one node has at the moment: opens, finds and ends them. Part of the actor. */
 final class Sessions {
 
-    private static final int SESSIONS_MAX = 2_048;
-    private static final int LOCKS_MAX = 16_384;
+    private static final SharedLimit SESSIONS = new SharedLimit(2_048);
+    private static final SharedLimit LOCKS = new SharedLimit(16_384);
 
     /** What sessions share with the rest of the actor. {@code onNews} receives the name of a session on any thread. */
     record Parts(
@@ -50,6 +53,9 @@ final class Sessions {
     private final Door door;
     private final Map<String, ClientSession> byId = new LinkedHashMap<>();
     private final Map<Long, ClientSession> lastingByKey = new HashMap<>();
+
+    /** How many sessions the node had when it last admitted one without being crowded. */
+    private int uncrowdedSessions;
 
     Sessions(final Parts parts, final Door door) {
         this.parts = parts;
@@ -71,25 +77,35 @@ final class Sessions {
     }
 
     /** Why the clients of this node cannot request so many more locks; empty if they can. */
-    Optional<Answer> refusalOfLocks(final int more) {
-        return byId.values().stream().mapToInt(ClientSession::locks).sum() + more <= LOCKS_MAX
+    Optional<Answer> refusalOfLocks(final Rights rights, final int more) {
+        return LOCKS.admits(
+                        byId.values().stream().mapToLong(ClientSession::locks).sum(),
+                        () -> sessionsOf(rights).mapToLong(ClientSession::locks).sum(),
+                        more)
                 ? Optional.empty()
                 : Optional.of(Refusal.TOO_MANY_LOCKS.because(
-                        "the clients of one node can hold or request at most " + LOCKS_MAX + " locks"));
+                        "the clients of one node can hold or request at most " + LOCKS.most() + " locks"));
     }
 
-    Optional<Answer> refusalOfSession() {
-        if (door.isCrowded.getAsBoolean()) {
+    Optional<Answer> refusalOfSession(final Rights rights) {
+        final LongSupplier own = () -> sessionsOf(rights).count();
+        if (!door.isCrowded.getAsBoolean()) {
+            uncrowdedSessions = byId.size();
+        } else if (!new SharedLimit(Math.min(uncrowdedSessions, byId.size())).admits(byId.size(), own, 1)) {
             return Optional.of(Refusal.TOO_MANY_SESSIONS.because("the node has " + byId.size()
                     + " clients, and no room for the connections of another: give it more heap, or add a node"));
         }
         final int ending = parts.types.values().stream()
                 .mapToInt(ClientRequests::endingSessions)
                 .sum();
-        return byId.size() + ending < SESSIONS_MAX
+        return SESSIONS.admits((long) byId.size() + ending, own, 1)
                 ? Optional.empty()
                 : Optional.of(Refusal.TOO_MANY_SESSIONS.because(
-                        "the node has " + SESSIONS_MAX + " sessions: use one client in each process"));
+                        "the node has " + SESSIONS.most() + " sessions: use one client in each process"));
+    }
+
+    private Stream<ClientSession> sessionsOf(final Rights rights) {
+        return byId.values().stream().filter(session -> session.ofTypes.tenant().equals(rights.name()));
     }
 
     /** {@code canLast} says whether all nodes of the ring know sessions that outlive their node. */
@@ -127,9 +143,9 @@ final class Sessions {
                 || before.filter(known -> known.identity.epoch() >= id.epoch()).isPresent()) {
             return Refusal.OLD_EPOCH.because("the session has been resumed with this epoch, or a later one");
         }
-        final Optional<Answer> noRoom = before.isPresent() ? Optional.empty() : refusalOfSession();
+        final Optional<Answer> noRoom = before.isPresent() ? Optional.empty() : refusalOfSession(rights);
         Optional.ofNullable(lastingByKey.get(identity.key())).ifPresent(known -> end(known, Visit.Ending.MOVED));
-        return noRoom.or(() -> refusalOfLocks(call.locks().size())).orElseGet(() -> {
+        return noRoom.or(() -> refusalOfLocks(rights, call.locks().size())).orElseGet(() -> {
             final ClientSession session = add(id.toString(), door.secrets.get(), rights, Optional.of(identity), nowNs);
             accesses.forEach(access -> session.owner.onUsed(access, rights));
             parts.resumptions.resume(call, session, session.visits.orElseThrow());
@@ -144,7 +160,8 @@ final class Sessions {
             final Rights rights,
             final Optional<Visit.Identity> lasting,
             final long nowNs) {
-        final var ofTypes = new ClientRequests.Session(random.getMostSignificantBits(), () -> parts.onNews.accept(id));
+        final var ofTypes = new ClientRequests.Session(
+                random.getMostSignificantBits(), () -> parts.onNews.accept(id), rights.name());
         final ClientSession session =
                 new ClientSession(id, rights, ofTypes, lasting, parts.watches, parts.types.values(), nowNs);
         byId.put(id, session);

@@ -14,6 +14,7 @@ import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockType;
 import io.totemic.lock.engine.TableCalls;
+import io.totemic.memory.SharedLimit;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -134,7 +136,7 @@ final class States {
     }
 
     private boolean hasRoomFor(final Question question, final StateName wanted, final long nowNs) {
-        final Optional<String> refusal = refusalOf(wanted);
+        final Optional<String> refusal = refusalOf(wanted, question.rights());
         if (refusal.isPresent()) {
             question.refuse(Refusal.TOO_MANY_STATES, refusal.get());
         } else if (question.rights().statesMax() != Rights.ANY_STATES) {
@@ -144,7 +146,7 @@ final class States {
     }
 
     /** Elections and data are counted apart, so that neither can use up the names of the other. */
-    private Optional<String> refusalOf(final StateName wanted) {
+    private Optional<String> refusalOf(final StateName wanted, final Rights rights) {
         if (open.size() < OPEN_MAX) {
             return Optional.empty();
         }
@@ -155,7 +157,11 @@ final class States {
         final long most = wanted.isTable()
                 ? Math.max(OPEN_MAX, NodeServices.of(node).budget().statesMax() / 2)
                 : OPEN_MAX;
-        if (byNoun.values().stream().mapToLong(Long::longValue).sum() < most) {
+        final LongSupplier own = () -> openNames()
+                .filter(state -> state.isTable() == wanted.isTable() && rights.mayWrite(state.name()))
+                .count();
+        if (new SharedLimit(most)
+                .admits(byNoun.values().stream().mapToLong(Long::longValue).sum(), own, 1)) {
             return Optional.empty();
         }
         final String counts = byNoun.entrySet().stream()

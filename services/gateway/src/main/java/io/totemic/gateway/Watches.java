@@ -6,8 +6,10 @@ package io.totemic.gateway;
 
 import io.totemic.client.wire.StateName;
 import io.totemic.map.data.Bytes;
+import io.totemic.memory.SharedLimit;
 import io.totemic.replicated.Place;
 import io.totemic.spi.Followed;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * actor.
  */
 final class Watches {
-    private static final long BYTES_MAX = 8L * 1024 * 1024;
+    private static final SharedLimit BYTES = new SharedLimit(8L * 1024 * 1024);
     private static final int WATCH_BYTES = 400;
 
     record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {}
@@ -51,6 +53,7 @@ final class Watches {
     /** Those that were open at the last look. The others cost nothing until some state is opened. */
     private final Map<StateName, OfState> ofOpenStates = new LinkedHashMap<>();
 
+    private final Map<String, Long> bytesByTenant = new HashMap<>();
     private long seenOpenings;
     private long bytes;
 
@@ -62,10 +65,11 @@ final class Watches {
 
     /** Returns false if there is no room. */
     boolean add(final Watch watch) {
-        if (bytes + watch.key.length() > BYTES_MAX) {
+        if (!BYTES.admits(
+                bytes, () -> bytesByTenant.getOrDefault(watch.session.ofTypes.tenant(), 0L), watch.key.length())) {
             return false;
         }
-        bytes += WATCH_BYTES + watch.key.length();
+        count(watch, 1);
         final OfState state = byState.computeIfAbsent(watch.state, absent -> new OfState());
         follow(watch.state, state);
         state.byKey.computeIfAbsent(watch.key, absent -> new LinkedHashSet<>(2)).add(watch);
@@ -75,8 +79,14 @@ final class Watches {
         return true;
     }
 
+    private void count(final Watch watch, final long sign) {
+        final long more = sign * (WATCH_BYTES + watch.key.length());
+        bytes += more;
+        bytesByTenant.merge(watch.session.ofTypes.tenant(), more, Long::sum);
+    }
+
     void remove(final Watch watch) {
-        bytes -= WATCH_BYTES + watch.key.length();
+        count(watch, -1);
         final OfState state = byState.get(watch.state);
         state.byKey.computeIfPresent(watch.key, (same, all) -> all.remove(watch) && all.isEmpty() ? null : all);
         if (watch.isPrefix) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.wire.StateName;
 import io.totemic.map.data.Bytes;
+import io.totemic.spi.ClientRequests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,9 @@ final class WatchesTest {
                 },
                 state -> {});
         final StateName absent = StateName.parse("map/absent");
-        watches.add(new Watches.Watch(null, 1, absent, Bytes.of(new byte[1]), false));
+        final ClientSession session = new ClientSession(
+                "s", Rights.ALL, ClientRequests.Session.NONE, Optional.empty(), watches, List.of(), 0);
+        watches.add(new Watches.Watch(session, 1, absent, Bytes.of(new byte[1]), false));
         sought.clear();
 
         watches.onTick(0);

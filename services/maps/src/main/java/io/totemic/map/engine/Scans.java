@@ -7,7 +7,6 @@ package io.totemic.map.engine;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
@@ -15,8 +14,9 @@ import io.totemic.map.data.Difference;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Cuts scans into pages, and keeps the state of a long scan so that all pages show one moment. Safe from any thread.
@@ -31,16 +32,17 @@ import java.util.function.Predicate;
 final class Scans {
     private static final long PAGE_BYTES = 256 * 1024;
 
-    /** Each cursor keeps entries in memory that the map may have replaced since. */
-    private static final int CURSORS_MAX = 4;
+    /** This bounds only the cursors themselves. {@link KeptMoments} limits the entries that they keep in memory. */
+    private static final int CURSORS_MAX = 2_048;
 
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long LIFE_NS = TimeUnit.SECONDS.toNanos(30);
 
-    private record Cursor(String map, KeptMoments.Moment moment, long begunNs, long usedNs) {}
+    private record Cursor(String map, KeptMoments.Moment moment, long usedNs) {}
 
     private final SchedulerClock clock;
-    private final Map<String, Cursor> cursors = new HashMap<>();
+
+    /** The one that has been idle longest comes first. */
+    private final Map<String, Cursor> cursors = new LinkedHashMap<>();
 
     Scans(final SchedulerClock clock) {
         this.clock = clock;
@@ -48,7 +50,7 @@ final class Scans {
 
     /** Closes {@code kept}, which holds that moment, when the scan is over. */
     synchronized Answer begin(final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
-        return page(call, kept, moment, clock.nowNs());
+        return page(call, kept, moment);
     }
 
     /** Empty if the call has no cursor that is still known, or if its memory was needed. */
@@ -61,11 +63,10 @@ final class Scans {
         if (moment.isEmpty()) {
             cursor.moment.close();
         }
-        return moment.map(found -> page(call, cursor.moment, found, cursor.begunNs));
+        return moment.map(found -> page(call, cursor.moment, found));
     }
 
-    private Answer page(
-            final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment, final long begunNs) {
+    private Answer page(final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
         final Bytes prefix =
                 call.prefix() == null ? Bytes.of(new byte[0]) : call.prefix().bytes();
         final Difference changed = Difference.of(
@@ -93,14 +94,11 @@ final class Scans {
         }
 
         final String cursor = keys.hasNext() ? UUID.randomUUID().toString() : null;
-        dropIf(each -> each.moment.map().isEmpty());
         if (cursor == null) {
             kept.close();
-        } else if (cursors.size() < CURSORS_MAX) {
-            cursors.put(cursor, new Cursor(call.map(), kept, begunNs, clock.nowNs()));
         } else {
-            kept.close();
-            return Refusal.NODE_BUSY.because(CURSORS_MAX + " long scans are under way on this node");
+            cursors.put(cursor, new Cursor(call.map(), kept, clock.nowNs()));
+            makeRoom();
         }
         return call.since() == null
                 ? Answer.Entries.of(moment.place(), moment.size(), items, cursor)
@@ -114,8 +112,23 @@ final class Scans {
                         cursor == null ? null : last);
     }
 
+    /** The map with the most cursors gives one up, so that the readers of one map cannot push out those of another. */
+    private void makeRoom() {
+        if (cursors.size() > CURSORS_MAX) {
+            final Map<String, Long> counts =
+                    cursors.values().stream().collect(Collectors.groupingBy(Cursor::map, Collectors.counting()));
+            final long most = Collections.max(counts.values());
+            final String idlest = cursors.entrySet().stream()
+                    .filter(each -> counts.get(each.getValue().map) == most)
+                    .findFirst()
+                    .orElseThrow()
+                    .getKey();
+            cursors.remove(idlest).moment.close();
+        }
+    }
+
     synchronized void onTick(final long nowNs) {
-        dropIf(cursor -> nowNs - cursor.usedNs > IDLE_NS || nowNs - cursor.begunNs > LIFE_NS);
+        dropIf(cursor -> nowNs - cursor.usedNs > IDLE_NS || cursor.moment.map().isEmpty());
     }
 
     private void dropIf(final Predicate<Cursor> isOver) {

@@ -11,6 +11,7 @@ import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.Refusal;
 import io.totemic.client.wire.StateName;
 import io.totemic.map.Reason;
+import io.totemic.memory.SharedLimit;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.GuestCall;
@@ -22,12 +23,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The calls of clients to queues, and the consumers of their sessions. Part of the actor of a gateway. */
 final class QueueRequests implements ClientRequests {
 
-    private static final int SLOTS_MAX = 16_384;
+    private static final SharedLimit SLOTS = new SharedLimit(16_384);
 
     private final SchedulerClock clock;
     private final Map<Session, Map<Long, SessionConsumer>> consumers = new LinkedHashMap<>();
@@ -128,13 +130,18 @@ final class QueueRequests implements ClientRequests {
             return Refusal.ID_IN_USE.because(
                     "consumer " + call.consumer() + " is being stopped, or is out of range: choose a new number");
         }
-        final int usedSlots = consumers.values().stream()
-                .flatMap(each -> each.values().stream())
-                .mapToInt(SessionConsumer::load)
-                .sum();
-        if (call.slots() > Math.max(0, SLOTS_MAX - usedSlots) + (known == null ? 0 : known.load())
-                || (known == null && own.size() >= Limits.CONSUMERS_IN_SESSION_MAX)) {
-            return Refusal.TOO_MANY_CONSUMERS.because("the session has too many consumers, or its node too many slots");
+        if (known == null && own.size() >= Limits.CONSUMERS_IN_SESSION_MAX) {
+            return Refusal.TOO_MANY_CONSUMERS.because(
+                    "a client can have at most " + Limits.CONSUMERS_IN_SESSION_MAX + " consumers");
+        }
+        final int more = call.slots() - (known == null ? 0 : known.load());
+        if (more > 0
+                && !SLOTS.admits(
+                        slotsOf(any -> true),
+                        () -> slotsOf(other -> other.tenant().equals(session.tenant())),
+                        more)) {
+            return Refusal.TOO_MANY_CONSUMERS.because(
+                    "the clients of one node can have at most " + SLOTS.most() + " slots");
         }
         try {
             own.computeIfAbsent(
@@ -145,6 +152,14 @@ final class QueueRequests implements ClientRequests {
         } catch (final IllegalStateException noRoom) {
             return Refusal.TOO_MANY_CONSUMERS.because(noRoom.getMessage());
         }
+    }
+
+    private long slotsOf(final Predicate<Session> sessions) {
+        return consumers.entrySet().stream()
+                .filter(each -> sessions.test(each.getKey()))
+                .flatMap(each -> each.getValue().values().stream())
+                .mapToLong(SessionConsumer::load)
+                .sum();
     }
 
     private Waiting toConsumer(final Call.ToConsumer call, final Session session) {
