@@ -39,6 +39,11 @@ public interface MapStore<K, V> {
 
     CompletionStage<Snapshot<K, V>> read();
 
+    /** Like {@link #read}, but the snapshot may lack the entries that do not have this prefix. */
+    default CompletionStage<Snapshot<K, V>> readAtLeast(final K prefix) {
+        return read();
+    }
+
     <T> CompletionStage<T> write(Supplier<EncodedWrites> writes, Function<MapResult, T> result);
 
     /** The function receives null if there is no entry. */

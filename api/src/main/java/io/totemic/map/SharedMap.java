@@ -9,6 +9,7 @@ import io.totemic.lock.FencedLock;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
@@ -34,6 +35,14 @@ public interface SharedMap<K, V> extends AutoCloseable {
 
     /** All entries at one moment between the call and its completion. */
     CompletionStage<Snapshot<K, V>> read();
+
+    /**
+     * The entries whose keys begin with this one, at one moment between the call and its completion. A client fetches
+     * only these.
+     *
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    CompletionStage<Map<K, Entry<V>>> readPrefix(K prefix);
 
     /** Writes an entry that remains until it is removed. Completes with its version. */
     CompletionStage<Place> put(K key, V value);

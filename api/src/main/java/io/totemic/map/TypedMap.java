@@ -18,6 +18,7 @@ import io.totemic.replicated.StateLimits;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -79,6 +80,12 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public CompletionStage<Snapshot<K, V>> read() {
         return store.read();
+    }
+
+    @Override
+    public CompletionStage<Map<K, Entry<V>>> readPrefix(final K prefix) {
+        final var unused = EntryCodec.textOf(prefix);
+        return store.readAtLeast(prefix).thenApply(found -> found.startingWith(prefix));
     }
 
     @Override

@@ -69,6 +69,11 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         return calls.callBack(listAll(calls.terms()), map -> map);
     }
 
+    @Override
+    public CompletionStage<Snapshot<K, V>> readAtLeast(final K prefix) {
+        return calls.callBack(snapshotOf(codec.bytesOfPrefix(prefix), calls.terms()), map -> map);
+    }
+
     private <T> CompletableFuture<T> read(
             final long bytes, final Terms terms, final Lane.Draft draft, final Function<Answer.Entries, T> read) {
         return calls.call(lane, Lane.Kind.REPEATABLE, bytes, terms, draft, read.compose(Answer.Entries.class::cast));
@@ -108,7 +113,11 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<Snapshot<K, V>> listAll(final Terms terms) {
-        return list(ALL_KEYS, null, terms)
+        return snapshotOf(ALL_KEYS, terms);
+    }
+
+    private CompletableFuture<Snapshot<K, V>> snapshotOf(final Bytes prefix, final Terms terms) {
+        return list(prefix, null, terms)
                 .thenApply(all -> new Snapshot<>(() -> all.entries, all.place(), Role.SERVING, codec));
     }
 

@@ -258,4 +258,17 @@ final class MapContractTest {
         }
         assertThat(Duration.ofNanos(System.nanoTime() - startNs)).isLessThan(Duration.ofSeconds(10));
     }
+
+    @ParameterizedTest
+    @EnumSource
+    void shouldReadOnlyAPrefix(final Side side) {
+        final SharedMap<String, String> map = open(side);
+        List.of("use", "user/", "user/\u00fc", "user0")
+                .forEach(key -> map.asMap().put(key, "of " + key));
+
+        assertThat(map.readPrefix("user/").toCompletableFuture().join())
+                .containsOnlyKeys("user/", "user/\u00fc")
+                .allSatisfy((key, entry) -> assertThat(entry.value()).isEqualTo("of " + key));
+        assertThat(map.readPrefix("").toCompletableFuture().join()).hasSize(4);
+    }
 }

@@ -140,7 +140,7 @@ public abstract class EntryCommand implements Callable<Integer> {
         int run(final TotemicClient client) throws ExecutionException, InterruptedException {
             final SharedMap<String, byte[]> map = mapOf(client);
             if (isPrefix) {
-                new TreeMap<>(await(map.read()).startingWith(key))
+                new TreeMap<>(await(map.readPrefix(key)))
                         .forEach((each, entry) -> print(Values.lineOf(each, Optional.of(entry), isTyped)));
                 return ExitStatus.OK;
             }
