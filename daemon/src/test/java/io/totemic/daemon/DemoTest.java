@@ -108,7 +108,8 @@ final class DemoTest {
             ProcessHandle.of(Long.parseLong(find("(?<=node 3  process )\\d+", story)))
                     .orElseThrow()
                     .destroyForcibly();
-            Waits.awaitUntil(() -> data("list " + node).contains("only keepers have it open"));
+            Waits.awaitUntil(() -> data("list --json " + node).matches("(?s).*\"hasOnlyKeepers\": ?true.*"));
+            assertThat(data("list " + node)).contains("orders").doesNotContain("only keepers have it open");
 
             assertThat(data("entries greetings " + node)).containsPattern("\nhello .* world");
             assertThat(data("entries orders " + node)).containsPattern("\n17 .*\"item\":\"tea\"");

@@ -57,6 +57,7 @@ final class StateLists {
             Long limitBytes,
             long refusals,
             boolean hasOnlyKeepers,
+            boolean isLeftToKeepers,
             Map<String, Long> counts,
             String noun,
             boolean holdsData,
@@ -212,6 +213,11 @@ final class StateLists {
         return table.content() instanceof LockQueues queues ? queues.from().apply(from) : Stream.empty();
     }
 
+    /** Each embedded node has at least the default lock table open. */
+    private boolean hasApplications() {
+        return all.stream().anyMatch(replica -> isServing(replica) && !replica.hasOnlyKeepers());
+    }
+
     private ReplicaView replicaView(final Inspection replica) {
         final Optional<StateUse> use = Optional.ofNullable(uses.get(groupOf(replica)));
         final Optional<StateType> type = StateTypes.of(groupOf(replica));
@@ -232,6 +238,7 @@ final class StateLists {
                         .orElse(null),
                 use.map(StateUse::refusals).orElse(0L),
                 replica.hasOnlyKeepers(),
+                replica.hasOnlyKeepers() && hasApplications(),
                 counts,
                 kindOf(replica).noun(),
                 type.map(StateType::holdsData).orElse(true),

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 @InternalApi
 public final class StateDirectory implements AutoCloseable {
     /** 1 January 2026. The ring ids of a new cluster start from the time that has elapsed since then. */
+    /** Where the packages have a daemon store its state. */
+    public static final String OF_PACKAGE = "/var/lib/totemic";
+
     private static final long FIRST_DAY_MS = 1_767_225_600_000L;
 
     private static final Path DEFAULT_PARENT = Path.of("totemic-state");

@@ -37,7 +37,9 @@ import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -220,6 +222,12 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
 
     private void checkPaths(final ClusterConfig config, final NodeId self) throws StartFailure {
         trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
+        final String configured = config.system().stateDir();
+        Optional.ofNullable(System.getenv("STATE_DIRECTORY"))
+                .filter(given -> !configured.isEmpty()
+                        && !List.of("", configured, StateDirectory.OF_PACKAGE).contains(given))
+                .ifPresent(given -> MAIN.warn(
+                        "STATE_DIRECTORY={} has no effect, because system.state_dir is {}", given, configured));
         if (traceFile != null) {
             trust(traceFile, ExitStatus.LOGGING);
         }

@@ -9,6 +9,7 @@ import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.KeySource;
 import io.totemic.daemon.keys.KeyFile;
 import io.totemic.files.PrivateFiles;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -84,6 +86,14 @@ public final class SetupCommand implements Callable<Integer> {
             defaultValue = "/etc/corosync",
             description = "Where each host will have the files of its folder; ${DEFAULT-VALUE} by default.")
     private Path installedIn;
+
+    @Option(
+            names = "--state-dir",
+            paramLabel = "DIR",
+            description =
+                    "Where each keeper stores its data. With --installed-in, the default is the folder state in"
+                            + " there, or /var/lib/totemic if that would be below /etc. If it is empty, $STATE_DIRECTORY counts.")
+    private String stateDirectory;
 
     @CommandLine.Mixin
     private CertificateOptions certificates;
@@ -215,7 +225,22 @@ public final class SetupCommand implements Callable<Integer> {
                     .append(hosts.get(i))
                     .append("\n    }\n");
         }
-        return text.append("}\n").toString();
+        text.append("}\n");
+        stateDirectory().ifPresent(folder -> text.append("system {\n    state_dir: " + folder + "\n}\n"));
+        return text.toString();
+    }
+
+    /** Without the package, a keeper would store its data below whichever directory it is started in. */
+    private Optional<Path> stateDirectory() {
+        if (stateDirectory != null) {
+            return Optional.of(stateDirectory)
+                    .filter(given -> !given.isEmpty())
+                    .map(given -> Path.of(given).toAbsolutePath().normalize());
+        }
+        final Path installed = installedIn.toAbsolutePath().normalize();
+        return Optional.of(
+                        installed.startsWith("/etc") ? Path.of(StateDirectory.OF_PACKAGE) : installed.resolve("state"))
+                .filter(any -> specification.commandLine().getParseResult().hasMatchedOption("--installed-in"));
     }
 
     private void explain(
@@ -242,6 +267,7 @@ public final class SetupCommand implements Callable<Integer> {
                         ? "ssh root@$h systemctl enable --now corosync; done"
                         : "ssh root@$h totemic node --folder " + installedIn + " & done"));
         out.println("  totemic lock --folder " + folders.clients().path() + " first -- echo locked");
+        stateDirectory().ifPresent(folder -> out.println("Each keeper stores its data in " + folder + "."));
         if (hosts.size() < HOSTS_FOR_A_FAILURE) {
             out.println("With fewer than three keepers, the cluster stops whenever one is down.");
         }

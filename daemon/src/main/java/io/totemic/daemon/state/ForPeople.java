@@ -68,7 +68,7 @@ final class ForPeople {
         });
         row.put("died", timeOf(item.path("diedMs")));
         row.set("entries", item.get("size"));
-        if (item.path("hasOnlyKeepers").asBoolean() && item.path("isServing").asBoolean()) {
+        if (item.path("isLeftToKeepers").asBoolean() && item.path("isServing").asBoolean()) {
             row.put("reason", "only keepers have it open");
         }
         // Nodes of earlier builds tell only the bytes of maps.

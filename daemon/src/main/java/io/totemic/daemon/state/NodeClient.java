@@ -18,6 +18,10 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
 import javax.net.ssl.HttpsURLConnection;
@@ -65,13 +69,16 @@ final class NodeClient {
     @Option(
             names = "--folder",
             paramLabel = "DIR",
-            description = "The operators' folder from totemic setup; without --node, its first keeper is asked.")
+            description = "The operators' folder from totemic setup; without --node, its keepers are asked in turn.")
     private Path folder;
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
     private CommandLine.Model.CommandSpec command;
 
     private final ObjectMapper json = new ObjectMapper();
+
+    /** The nodes that may be asked, beginning with the one that has answered last. Empty before the first request. */
+    private final Deque<String> nodes = new ArrayDeque<>();
 
     /** Passes on the items of all pages. {@code query} is empty, or begins with an ampersand. */
     void forEach(final String list, final String query, final Consumer<List<JsonNode>> onPage) throws IOException {
@@ -101,6 +108,35 @@ final class NodeClient {
 
     /** The same response with its headers. */
     HttpURLConnection request(final String method, final String route) throws IOException {
+        if (nodes.isEmpty()) {
+            nodes.addAll(folder == null ? List.of(node) : completeFrom(new ClientFolder(folder)));
+        }
+        final List<String> obstacles = new ArrayList<>();
+        while (true) {
+            node = nodes.getFirst();
+            try {
+                return requestOnce(method, route);
+            } catch (final IOException failure) {
+                if (nodes.size() == 1 || !mayAskAnother(method, failure)) {
+                    throw failure;
+                }
+                nodes.addLast(nodes.removeFirst());
+                obstacles.add(failure.getMessage());
+                if (obstacles.size() == nodes.size()) {
+                    throw new IOException(String.join("; ", new LinkedHashSet<>(obstacles)), failure);
+                }
+            }
+        }
+    }
+
+    /** A change that may have reached one node must not be made on another. */
+    private static boolean mayAskAnother(final String method, final IOException failure) {
+        return !(failure instanceof Failure sent)
+                || (method.equals("GET")
+                        && (sent.status == Failure.UNANSWERED || sent.status == HttpURLConnection.HTTP_UNAVAILABLE));
+    }
+
+    private HttpURLConnection requestOnce(final String method, final String route) throws IOException {
         final HttpURLConnection connection = prepare(route);
         connection.setRequestMethod(method);
         try {
@@ -137,21 +173,19 @@ final class NodeClient {
         }
     }
 
-    private void completeFrom(final ClientFolder files) throws IOException {
+    /** Returns the nodes that may be asked. */
+    private List<String> completeFrom(final ClientFolder files) throws IOException {
         final CommandLine.ParseResult given = command.commandLine().getParseResult();
+        authorities = given.hasMatchedOption("--ca") ? authorities : files.caFile();
+        tokenFile = tokenFile == null ? files.tokenFile() : tokenFile;
         try {
-            node = given.hasMatchedOption("--node") ? node : files.servers().get(0);
+            return given.hasMatchedOption("--node") ? List.of(node) : files.servers();
         } catch (final IllegalArgumentException unusable) {
             throw new IOException(unusable.getMessage(), unusable);
         }
-        authorities = given.hasMatchedOption("--ca") ? authorities : files.caFile();
-        tokenFile = tokenFile == null ? files.tokenFile() : tokenFile;
     }
 
     private HttpURLConnection prepare(final String route) throws IOException {
-        if (folder != null) {
-            completeFrom(new ClientFolder(folder));
-        }
         final String base = (node.matches("https?://.*") ? node : "http://" + node).replaceFirst("/$", "");
         final HttpURLConnection connection;
         try {

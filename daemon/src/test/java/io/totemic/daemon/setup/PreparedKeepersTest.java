@@ -85,7 +85,7 @@ final class PreparedKeepersTest {
         Commands.succeed(
                 prepared(),
                 "setup 127.0.0.1 127.0.0.2 127.0.0.3 --port " + httpsPort + " --udp-port " + LoneNode.freeUdpPort()
-                        + " --installed-in " + machine.resolve("1"));
+                        + " --state-dir= --installed-in " + machine.resolve("1"));
         copyToHosts("*");
         final Path clients = copy(prepared().resolve("clients"), "*", "clients");
         start(1);

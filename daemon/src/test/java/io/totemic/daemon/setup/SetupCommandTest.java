@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.config.CorosyncConfParser;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -160,5 +161,25 @@ final class SetupCommandTest {
                 .containsExactly("hosts/a/client-tokens", "hosts/a/operator-tokens");
         assertThat(file).hasContent(others + next);
         assertThat(changedBy("renew --drop-old-tokens")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--installed-in /opt/shop, /opt/shop/state",
+        "--installed-in /etc/shop, /var/lib/totemic",
+        "--state-dir /srv/data, /srv/data",
+        "--installed-in /opt/shop --state-dir=, ''",
+        "--name shop, ''"
+    })
+    void shouldSayWhereTheDataGoesUnlessThePackageDoes(
+            final String options, final String folder, @TempDir final Path other) throws IOException {
+        Commands.succeed(other, "setup a " + options);
+
+        final String config = Files.readString(other.resolve("hosts/a/corosync.conf"));
+        assertThat(CorosyncConfParser.parse("corosync.conf", config)
+                        .orThrow()
+                        .system()
+                        .stateDir())
+                .isEqualTo(folder);
     }
 }

@@ -228,4 +228,24 @@ final class DataCommandTest {
                 .doesNotContain("after");
         assertThat(orders(1).put("new", 1).toCompletableFuture().join()).isGreaterThan(last);
     }
+
+    @Test
+    void shouldAskTheNextKeeperOfAFolder() throws IOException {
+        serve();
+        IntStream.of(2, 3).forEach(this::orders);
+        orders(1).asMap().put("tea", 1);
+        final String down;
+        try (ServerSocket free = new ServerSocket(0)) {
+            down = "http://127.0.0.1:" + free.getLocalPort();
+        }
+        Files.writeString(directory.resolve("token"), "0123456789abcdef\n");
+        final String backUp = "backup " + directory.resolve("backup") + " --folder " + directory;
+
+        Files.writeString(directory.resolve("servers"), down + "\n" + node.replace(" --node ", "http://"));
+        run(0, backUp);
+        Files.writeString(directory.resolve("servers"), down + "\n" + down + "/other");
+
+        assertThat(directory.resolve("backup")).isNotEmptyFile();
+        assertThat(run(1, backUp)).contains("no node answers at " + down + ":", down + "/other");
+    }
 }

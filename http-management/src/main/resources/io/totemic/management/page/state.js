@@ -27,11 +27,11 @@ const waits = (reason) => html("span", {class: "attention"}, `waits: ${reason}`)
 const tableName = (name) => (name === "totemic.default" ? "default" : name);
 
 /** Only what is unusual. */
-function remark({openOn, isServing, reason, hasOnlyKeepers}) {
+function remark({openOn, isServing, reason, isLeftToKeepers}) {
   if (openOn) {
     return html("span", {}, "open only on ", nodes(openOn));
   }
-  return isServing ? (hasOnlyKeepers ? "only keepers have it open" : null) : waits(reason);
+  return isServing ? (isLeftToKeepers ? "only keepers have it open" : null) : waits(reason);
 }
 
 function entries({size, counts, troubles}) {
