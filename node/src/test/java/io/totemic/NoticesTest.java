@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import java.net.DatagramSocket;
 import java.net.SocketException;
 import java.nio.file.Path;
@@ -26,14 +27,15 @@ final class NoticesTest {
         final ListAppender<ILoggingEvent> log = new ListAppender<>();
         log.start();
         logger.addAppender(log);
-        final ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("""
+        final ActorTestKit kit = ActorTestKit.create(
+                ConfigFactory.parseString("""
                 totemic { node-id = 1, last-will = off }
                 totemic.cluster {
                   totem { cluster_name = notices, secauth = off, interface.mcastport = %d }
                   quorum.two_node = 1
-                  system.state_dir = "%s"
+                  system.state_dir = %s
                   nodelist.node = [{ nodeid = 1, ring0_addr = "127.0.0.1" }, { nodeid = 2, ring0_addr = "127.0.0.2" }]
-                }""".formatted(freePort(), directory)));
+                }""".formatted(freePort(), ConfigUtil.quoteString(directory.toString()))));
         try {
             Totemic.get(kit.system()).start().toCompletableFuture().get(30, TimeUnit.SECONDS);
         } finally {

@@ -25,9 +25,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applications on three nodes in this JVM, whose cluster changes while it runs. */
+@EnabledOnOs(OS.LINUX) // needs several loopback addresses
 class ReloadedClusterTest {
 
     @TempDir

@@ -28,9 +28,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two applications in this JVM, which move their ring to another link. */
+@EnabledOnOs(OS.LINUX) // needs several loopback addresses
 class ReloadedLinksTest {
     @TempDir
     private Path directory;

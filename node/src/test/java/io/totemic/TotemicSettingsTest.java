@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.totemic.config.ConfigException;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.cpg.core.CpgSettings;
@@ -106,8 +107,8 @@ class TotemicSettingsTest {
                 }
                 """);
 
-        final TotemicSettings settings =
-                TotemicSettings.of(config("totemic { node-id = 7, corosync-conf = \"" + file + "\" }"));
+        final TotemicSettings settings = TotemicSettings.of(
+                config("totemic { node-id = 7, corosync-conf = " + ConfigUtil.quoteString(file.toString()) + " }"));
 
         assertThat(settings.cluster().totem().clusterName()).isEqualTo("file");
     }
@@ -131,7 +132,7 @@ class TotemicSettingsTest {
                 .hasMessageContaining("backlogOfRingBytes");
         assertThatThrownBy(() -> TotemicSettings.of(config("totemic { node-id = 1, corosync-conf = /no/such/file }")))
                 .isInstanceOf(com.typesafe.config.ConfigException.class)
-                .hasMessageContaining("/no/such/file");
+                .hasMessageContaining(Path.of("/no/such/file").toString());
     }
 
     /** An invalid path resulted in an exception that did not name the key; found by fuzzing. */

@@ -7,6 +7,7 @@ package io.totemic.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,10 @@ final class ConfigurationPageTest {
             Files.createDirectories(page.getParent());
             Files.writeString(page, generated);
         }
-        assertThat(page).as("regenerate with -Dtotemic.writePages=true").hasContent(generated);
+        assertThat(page)
+                .as("regenerate with -Dtotemic.writePages=true")
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(generated);
     }
 
     @Test

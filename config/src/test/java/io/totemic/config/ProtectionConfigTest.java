@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +80,7 @@ class ProtectionConfigTest {
      * such file.
      */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldNameTheFileOfTheNextKey() throws IOException {
         final Path file = directory.resolve("authkey");
         final KeySource next =
@@ -130,6 +133,7 @@ class ProtectionConfigTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldReadTheKeyFromItsFile() throws IOException {
         final Path file = keyFile(256, "r--------");
 
@@ -148,6 +152,7 @@ class ProtectionConfigTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldPreferTheFile() throws IOException {
         final Path file = keyFile(200, "rw-------");
         final ClusterConfig config = config("key: " + LONG_TEXT, "keyfile: " + file);
@@ -157,6 +162,7 @@ class ProtectionConfigTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldRefuseAKeyFileThatOthersMayRead() throws IOException {
         for (final String mode : List.of("r--r-----", "rw-rw----", "r-----r--", "r------w-")) {
             final Path file = keyFile(256, mode);
@@ -169,6 +175,7 @@ class ProtectionConfigTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldRefuseAKeyFileOfAWrongSize() throws IOException {
         for (final int size : new int[] {0, 127, 4097}) {
             final Path file = keyFile(size, "r--------");

@@ -23,6 +23,8 @@ import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class RecordFileTest {
@@ -64,6 +66,7 @@ final class RecordFileTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldReadWhatWasWrittenAndKeepItFromOtherUsers() throws IOException {
         assertThat(file().read(record -> {}).condition()).isEqualTo(Condition.ABSENT);
         written();

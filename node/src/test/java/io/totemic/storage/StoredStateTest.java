@@ -14,6 +14,7 @@ import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.core.Identity;
@@ -202,7 +203,7 @@ final class StoredStateTest {
                 .write(new RosterRecord(5, ofTwo, Optional.empty(), RECORD.identity()), "shop");
 
         assertThatThrownBy(() -> StateDirectory.open(config("shop", 1), SELF, Runnable::run))
-                .hasMessageContainingAll("this host was node 3", "set-aside " + directory + " --node-id 3");
+                .hasMessageContainingAll("this host was node 3", "set-aside " + Shown.word(directory) + " --node-id 3");
         StateDirectory.open(config("shop", 3), SELF, Runnable::run).close();
         StateDirectory.open(config("other", 1), SELF, Runnable::run).close();
     }
@@ -213,7 +214,8 @@ final class StoredStateTest {
         new RosterFile(files, SELF).write(RECORD, "trial");
 
         assertThatThrownBy(() -> StoredState.open(files, config("shop", 3), SELF, true, AT_ONCE, () -> 0))
-                .hasMessageContainingAll("'trial'", "totemic state adopt " + directory, "totemic state set-aside");
+                .hasMessageContainingAll(
+                        "'trial'", "totemic state adopt " + Shown.word(directory), "totemic state set-aside");
         final RosterStore rosters = StoredState.open(files, config("shop", 3), SELF, false, AT_ONCE, () -> 0)
                 .rosters();
 

@@ -5,6 +5,7 @@
 package io.totemic;
 
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
@@ -29,13 +30,14 @@ final class LoneNode implements AutoCloseable {
         system = ActorSystem.create(
                 Behaviors.empty(),
                 "stored",
-                ConfigFactory.parseString("""
+                ConfigFactory.parseString(
+                                """
                 totemic { node-id = 1, last-will = off }
                 totemic.cluster {
                   totem { cluster_name = stored, secauth = off, interface.mcastport = %d }
-                  system.state_dir = "%s"
+                  system.state_dir = %s
                   nodelist.node = [{ nodeid = 1, ring0_addr = "127.0.0.1" }]
-                }""".formatted(port, directory) + "\n" + settings)
+                }""".formatted(port, ConfigUtil.quoteString(directory.toString())) + "\n" + settings)
                         .withFallback(ConfigFactory.load())
                         .resolve());
         get(totemic().start());

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import java.io.IOException;
@@ -58,13 +59,14 @@ final class StoredMapTest {
         try (DatagramSocket socket = new DatagramSocket(0)) {
             port = socket.getLocalPort();
         }
-        final Config config = ConfigFactory.parseString("""
+        final Config config =
+                ConfigFactory.parseString("""
                 totemic { node-id = 1, last-will = off }
                 totemic.cluster {
                   totem { cluster_name = stored, secauth = off, interface.mcastport = %d }
-                  system.state_dir = "%s"
+                  system.state_dir = %s
                   nodelist.node = [{ nodeid = 1, ring0_addr = "127.0.0.1" }]
-                }""".formatted(port, directory));
+                }""".formatted(port, ConfigUtil.quoteString(directory.toString())));
         system = ActorSystem.create(Behaviors.empty(), "stored", config.withFallback(ConfigFactory.load()));
         get(Totemic.get(system).start());
         return Totemic.get(system);

@@ -77,7 +77,7 @@ final class StatusClientTest {
         assertThat(run("--node", "127.0.0.1:" + port, "--config", config.toString()))
                 .isEqualTo(3);
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .startsWith("no node answers at 127.0.0.1:" + port + ": Connection refused\n")
+                .startsWith("no node answers at 127.0.0.1:" + port + ": Connection refused")
                 .contains("\n  cluster orders:\n    node 1 (db1) at 10.0.0.1\n")
                 .endsWith("  first\n  FATAL: the reason\n");
         assertThat(out.toString(StandardCharsets.UTF_8).lines().filter("  first"::equals))

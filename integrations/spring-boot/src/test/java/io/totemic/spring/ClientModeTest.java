@@ -27,6 +27,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +91,7 @@ final class ClientModeTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS) // needs openssl
     void shouldNeedOnlyTheFolderForClients() throws Exception {
         final int port = freePort();
         try (ConfigurableApplicationContext node = startNode(port)) {

@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Process ids that do not exist here represent those of another container. */
+@DisabledOnOs(OS.WINDOWS)
 class DriverDirectoryTest {
 
     private static final NodeId SELF = new NodeId(1);

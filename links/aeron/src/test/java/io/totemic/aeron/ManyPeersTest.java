@@ -25,9 +25,12 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What becomes likely only in large clusters. */
 @Timeout(60)
+@EnabledOnOs(OS.LINUX) // needs several loopback addresses
 final class ManyPeersTest {
     private static final int PORT = 35481;
 

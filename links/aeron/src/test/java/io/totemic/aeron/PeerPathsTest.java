@@ -20,9 +20,12 @@ import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** Two nodes with a path between them that silently drops long datagrams, as a tunnel or a switch does. */
 @Timeout(60)
+@EnabledOnOs(OS.LINUX) // needs several loopback addresses
 final class PeerPathsTest {
 
     private static final int PORT = 35441;

@@ -10,12 +10,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
+import io.totemic.files.PrivateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
@@ -161,7 +163,8 @@ class FileKeyStoreTest {
     }
 
     private static void write(final Path file, final byte[] secret) throws IOException {
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        PrivateFiles.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)
+                .close();
         Files.write(file, secret);
     }
 }

@@ -70,8 +70,7 @@ final class ManualSamplesTest {
                     ? block.group(1).equals("java")
                     : JAVA.matcher(indented).find()) {
                 files.add(write(
-                        HOME.toAbsolutePath()
-                                        .relativize(page.toAbsolutePath())
+                        (page.startsWith(HOME) ? HOME.relativize(page) : page.getFileName())
                                         .toString()
                                         .replaceAll("\\W", "_")
                                 + (files.size() + 1),

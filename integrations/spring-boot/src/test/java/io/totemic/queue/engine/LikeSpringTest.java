@@ -102,7 +102,10 @@ final class LikeSpringTest {
      */
     private static Optional<ZonedDateTime> expected(
             final String expression, final CronExpression spring, final ZonedDateTime after) {
-        if (expression.split(" ", -1)[2].equals("*")) {
+        final CronExpression hourly = CronExpression.parse("0 0 " + expression.split(" ", -1)[2] + " * * *");
+        final LocalDateTime midnight = LocalDate.EPOCH.atStartOfDay();
+        if (IntStream.range(0, 24)
+                .allMatch(hour -> midnight.plusHours(hour + 1).equals(hourly.next(midnight.plusHours(hour))))) {
             return Optional.ofNullable(spring.next(after));
         }
         for (LocalDateTime local = spring.next(after.toLocalDateTime()); local != null; local = spring.next(local)) {
