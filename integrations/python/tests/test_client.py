@@ -23,6 +23,7 @@ from decimal import Decimal
 from typing import Any
 
 import totemic
+from totemic._queues import _redelivery
 
 logging.getLogger("totemic").setLevel(logging.CRITICAL)
 
@@ -309,7 +310,7 @@ class ClientTest(KeeperTest):
         jobs = self.client.queue(self.name)
         jobs.put(uuid.uuid4())
         jobs.put("good")
-        unreadable = unittest.mock.patch.object(totemic, "UUID", side_effect=ValueError)
+        unreadable = unittest.mock.patch("totemic._values.UUID", side_effect=ValueError)
         with unreadable, jobs.consume(lambda job: done.append(job.value)):
             self.until(lambda: done)
         self.assertEqual(done, ["good"])
@@ -618,11 +619,11 @@ class RetryTimeTest(KeeperTest):
         self.assertEqual(attempts, [1])
 
     def test_the_attempts_fill_the_time(self) -> None:
-        attempts = [totemic._redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
+        attempts = [_redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
         self.assertEqual(attempts, [5, 2, 3, 4, 7, 8, 66])
-        self.assertRaisesRegex(ValueError, "only one", totemic._redelivery, 2, 3600)
+        self.assertRaisesRegex(ValueError, "only one", _redelivery, 2, 3600)
         for unfit in (0, -1, float("inf"), float("nan")):
-            self.assertRaisesRegex(ValueError, "retry_for", totemic._redelivery, None, unfit)
+            self.assertRaisesRegex(ValueError, "retry_for", _redelivery, None, unfit)
 
     def test_an_older_node_takes_a_running_consumer_but_no_new_one(self) -> None:
         def as_version_7(url: str, name: str, fields: Json, send: Send) -> Json:

@@ -9,7 +9,7 @@ import subprocess
 import tempfile
 import unittest
 
-import totemic
+from totemic._files import Trust, lines_of
 
 
 def certificate(name: str) -> str:
@@ -27,19 +27,19 @@ class FilesTest(unittest.TestCase):
         text = "\ufeff" + certificate("one").strip() + "\ufeff" + certificate("two")
         for encoding in ("utf-8", "utf-16-le", "utf-16-be"):
             self.file.write_text(text, encoding)
-            self.assertEqual(totemic._Trust(self.file).context().cert_store_stats()["x509"], 2)
+            self.assertEqual(Trust(self.file).context().cert_store_stats()["x509"], 2)
 
     def test_the_ca_file_is_followed_while_it_can_be_used(self) -> None:
         self.file.write_text(certificate("one"))
-        trust = totemic._Trust(self.file)
+        trust = Trust(self.file)
         trust.context()
         self.file.write_text(certificate("two") + certificate("three")[1:])
         self.assertIn("one", str(trust.context().get_ca_certs()[0]["subject"]))
-        self.assertRaisesRegex(ValueError, "damaged", totemic._Trust(self.file).context)
+        self.assertRaisesRegex(ValueError, "damaged", Trust(self.file).context)
         self.file.write_text(certificate("two"))
         self.assertIn("two", str(trust.context().get_ca_certs()[0]["subject"]))
 
     def test_comments_and_encodings_hide_no_token(self) -> None:
         for encoding in ("utf-8-sig", "utf-16", "utf-16-be"):
             self.file.write_text("  # Z\u00fcrich\r\n\r\nthe-token-of-this-year # new", encoding)
-            self.assertEqual(totemic._lines_of(self.file), ["the-token-of-this-year"])
+            self.assertEqual(lines_of(self.file), ["the-token-of-this-year"])

@@ -1,0 +1,27 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""What all parts use: the clock, threads, the log and the usual waits."""
+
+from __future__ import annotations
+
+import logging
+import threading
+import time
+from typing import Any, Callable
+
+Json = dict[str, Any]
+LOG = logging.getLogger("totemic")
+PAUSE = 0.1
+OVERDUE = 1.0
+CALL_MAX = 5.0
+
+
+def now() -> float:
+    """A lease must also run out while the host is suspended, which the usual monotonic clock of Linux leaves out."""
+    return time.clock_gettime(time.CLOCK_BOOTTIME) if hasattr(time, "CLOCK_BOOTTIME") else time.monotonic()
+
+
+def start_thread(name: str, work: Callable[[], object]) -> threading.Thread:
+    thread = threading.Thread(target=work, name="totemic-" + name, daemon=True)
+    thread.start()
+    return thread

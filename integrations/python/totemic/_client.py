@@ -1,0 +1,226 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""The client itself."""
+
+from __future__ import annotations
+
+import math
+import os
+import re
+import socket
+import threading
+import time
+from collections.abc import Sequence
+
+from ._attachment import Attachment
+from ._base import CALL_MAX, OVERDUE, PAUSE, Json, now, start_thread
+from ._errors import NotDoneError, reason_of
+from ._files import FilePath, Trust, lines_of
+from ._http import Server
+from ._lines import Lines
+from ._locks import Leader, Lock, table_of
+from ._maps import Map
+from ._queues import Queue
+from ._session import Place, Session
+from ._writes import Turn, Writes
+
+_TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
+_NODES_OF_A_SERVER = 3
+
+
+class Client:
+    """A session with the cluster, which moves from node to node without losing anything.
+
+    `servers` are URLs, as a list or with commas. They, `token_file` and `ca_file` default to the variables
+    TOTEMIC_SERVERS, TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE, and then to the files in TOTEMIC_CLIENT_FOLDER. With
+    `folder`, which `totemic setup` writes, no variable counts. A call is tried for `timeout` seconds. If this process
+    dies, others wait for `session_timeout` seconds.
+    """
+
+    def __init__(
+        self,
+        servers: str | Sequence[str] | None = None,
+        *,
+        folder: FilePath | None = None,
+        token: str | None = None,
+        token_file: FilePath | None = None,
+        ca_file: FilePath | None = None,
+        name: str | None = None,
+        timeout: float = 30,
+        session_timeout: float = 10,
+    ) -> None:
+        variables = {} if folder else dict(os.environ)
+        folder = folder or variables.get("TOTEMIC_CLIENT_FOLDER")
+        servers = servers or variables.get("TOTEMIC_SERVERS")
+        token_file = token_file or variables.get("TOTEMIC_TOKEN_FILE")
+        ca_file = ca_file or variables.get("TOTEMIC_CA_FILE")
+        if folder:
+            servers = servers or ",".join(lines_of(os.path.join(folder, "servers")))
+            token_file = token_file or os.path.join(folder, "token")
+            ca_file = ca_file or os.path.join(folder, "ca.crt")
+        else:
+            servers = servers or "127.0.0.1:7626"
+        urls = [url.strip() for url in (servers.split(",") if isinstance(servers, str) else servers)]
+        self.name = name or f"{socket.gethostname()[:64]}/{os.getpid()}"
+        self._token = token
+        self._token_file = None if token else token_file
+        self._token_read = -math.inf
+        if not _TOKEN.fullmatch(self._read_token()):
+            raise ValueError("give token or token_file, with a token from the nodes' --client-token-file")
+        self._timeout = timeout
+        self._held: set[Lock] = set()
+        self._turns: dict[str, Turn] = {}
+        self._lines = Lines()
+        tls = Trust(ca_file).context
+        self._servers = [Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
+        attachment = self._attachment = Attachment(self._servers, self.name, session_timeout)
+        self._writes = Writes(attachment)
+        start_thread("heartbeats", attachment.run)
+        with attachment.changed:
+            attachment.changed.wait_for(lambda: attachment.session or attachment.is_denied, timeout)
+            if attachment.session is None:
+                attachment.is_closed = True
+                raise NotDoneError(attachment.trouble(), "REFUSED" if attachment.is_denied else "NOT_READY")
+
+    def lock(self, key: str, *, timeout: float | None = None, shared: bool = False) -> Lock:
+        """Waits for the lock, and raises `BusyError` after `timeout` seconds. It is not reentrant.
+
+        At the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
+        """
+        if any(lock._table == "locks" and lock.name == key for lock in self._locks_of_thread()):
+            raise RuntimeError(
+                f"this thread holds {key!r} already, and would wait for itself. With a pool of threads or asyncio,"
+                " take and release a lock within one function"
+            )
+        return self._acquire({"key": key, "shared": shared}, timeout)
+
+    def election(self, name: str, *, value: str | None = None, timeout: float | None = None) -> Lock:
+        """Waits until this client leads, and shows `value` to those who ask. It leads while `is_held` is true."""
+        lead = self._acquire({"election": name}, timeout)
+        try:
+            if value is not None:
+                deadline = now() + self._timeout
+                self._attachment.ask("publish-value", {"id": lead._number, "value": value}, deadline, lead._session)
+                # The node answers before the cluster has the value.
+                while lead.is_held and now() < deadline and getattr(self.leader_of(name), "value", None) != value:
+                    time.sleep(PAUSE / 5)
+        except BaseException:
+            lead.release()
+            raise
+        return lead
+
+    def leader_of(self, election: str) -> Leader | None:
+        """None if nobody leads. The answer may be out of date when it arrives."""
+        answer = self._attachment.ask("get-leader", {"election": election}, now() + self._timeout)
+        return Leader(answer["name"], answer["token"], answer.get("value")) if "name" in answer else None
+
+    def map(self, name: str) -> Map:
+        """Keepers create the map at its first use."""
+        return Map(self, "map", name)
+
+    def queue(self, name: str) -> Queue:
+        """Keepers create the queue at its first use."""
+        return Queue(self, "queue", name)
+
+    def close(self) -> None:
+        """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""
+        attachment = self._attachment
+        if attachment.is_inherited():
+            return
+        is_settled = False
+        try:
+            is_settled = self._end_writes()
+        finally:
+            self._end_session(is_settled)
+
+    def _end_writes(self) -> bool:
+        """Refuses further writes, and waits for those under locks. Returns whether none of these can still be made."""
+        with self._attachment.changed:
+            self._writes.is_closed = True
+            session = self._attachment.session
+            locks = [lock for lock in session.locks.values() if self._writes.bind_to(lock)] if session else []
+        return not locks or (not self._writes.is_interrupted() and all(map(self._writes.await_term, locks)))
+
+    def _end_session(self, is_settled: bool) -> None:
+        attachment = self._attachment
+        with attachment.changed:
+            session, place = attachment.session, attachment.place
+            states = list(session.states) if session else []
+            is_in_use = any(lock.is_held and lock._thread is not threading.current_thread() for lock in self._held)
+            if session is not None:
+                session.lose(states)
+            is_closed, attachment.is_closed = attachment.is_closed, True
+            attachment.changed.notify_all()
+        # Closing passes the locks on at once. If a thread or a write may still use one, the session runs out instead.
+        if session is not None and not is_closed and not is_in_use and is_settled:
+            self._close_on_any_node(session, states, place)
+        for server in self._servers:
+            server.hang_up()
+
+    def _close_on_any_node(self, session: Session, states: list[str], place: Place | None) -> None:
+        """Just after a node has failed, the others refuse for a moment. So each is asked several times."""
+        deadline = now() + CALL_MAX
+        if self._attachment.moving.acquire(timeout=2 * OVERDUE):
+            self._attachment.moving.release()
+        servers = sorted(self._servers, key=lambda each: place is None or each is not place.server)
+        unreached = 0
+        while True:
+            for server in servers:
+                answer = server.post(0, "close-session", {"session": session.id, "states": states}, 2 * OVERDUE)
+                if answer["answer"] == "done":
+                    return
+                # Only the refusals of a node have a code.
+                unreached = 0 if "code" in answer or answer.get("reason") == "UNKNOWN" else unreached + 1
+            if not states or unreached >= _NODES_OF_A_SERVER * len(servers) or now() >= deadline:
+                return
+            time.sleep(PAUSE)
+
+    def __enter__(self) -> Client:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def _acquire(self, wish: Json, timeout: float | None) -> Lock:
+        give_up = math.inf if timeout is None else now() + timeout
+        while True:
+            session, attached = self._attachment.attach(table_of(wish), True, give_up + self._timeout)
+            lock = Lock(self, session, wish, give_up)
+            with self._attachment.changed:
+                if session.states.get(lock._table) is not attached:
+                    continue
+                session.locks[lock._number] = lock
+            try:
+                if lock._await_grant():
+                    with self._attachment.changed:
+                        self._held.add(lock)
+                    return lock
+            except BaseException:
+                lock.release()
+                raise
+            lock.release()
+            if now() >= give_up + self._timeout:
+                raise self._attachment.failure(reason_of(lock._refusal) if lock._refusal else None)
+            time.sleep(PAUSE)
+
+    def _locks_of_thread(self) -> list[Lock]:
+        self._attachment.check_process()
+        with self._attachment.changed:
+            return [lock for lock in self._held if lock._thread is threading.current_thread()]
+
+    def _turn_of(self, state: str) -> Turn:
+        self._attachment.check_process()
+        with self._attachment.changed:
+            return self._turns.setdefault(state, Turn())
+
+    def _read_token(self) -> str:
+        """The file is read again each second, so that a token can be replaced while the client runs."""
+        if self._token_file and now() - self._token_read > 1:
+            self._token_read = now()
+            try:
+                first = " ".join(lines_of(self._token_file)).split()[:1]
+                self._token = next(filter(_TOKEN.fullmatch, first), self._token)
+            except OSError:
+                if not self._token:
+                    raise
+        return self._token or ""

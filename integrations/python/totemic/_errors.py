@@ -1,0 +1,70 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""The errors of this client, and the refusals of a node from which they come."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ._base import Json
+
+if TYPE_CHECKING:
+    from ._values import Entry
+
+PASSING = ("UNKNOWN", "NOT_READY", "NOT_QUORATE", "FORGOTTEN")
+
+
+class TotemicError(Exception):
+    """The base of all errors of this client."""
+
+
+class NotDoneError(TotemicError):
+    """The call has had no effect. The protocol's page explains `reason` and `code`."""
+
+    def __init__(self, explanation: str, reason: str = "NOT_READY", code: str | None = None) -> None:
+        super().__init__(explanation)
+        self.reason = reason
+        self.code = code or reason
+
+
+class UnknownOutcomeError(TotemicError):
+    """The write may have been made, or may still be. Read before you repeat it."""
+
+
+class ConditionError(NotDoneError):
+    """The entry is not as the write has demanded. `current` is the entry, or None if there is none."""
+
+    def __init__(self, current: Entry | None) -> None:
+        super().__init__("the condition of the write does not hold", "REFUSED", "UNMET")
+        self.current = current
+
+
+class BusyError(NotDoneError):
+    """Others have held the lock, or have led, for the whole wait."""
+
+
+class LockLostError(TotemicError):
+    """Another client may hold the lock by now."""
+
+
+class RejectJobError(Exception):
+    """A handler raises this to make its job dead at once."""
+
+
+def refusal(reason: str, explanation: str) -> Json:
+    return {"answer": "not-done", "reason": reason, "explanation": explanation}
+
+
+def reason_of(answer: Json) -> str:
+    return str(answer.get("explanation", "the node does not have the session"))
+
+
+def is_passing(answer: Json) -> bool:
+    """Whether the same call may succeed later, or on another node."""
+    return answer["answer"] == "session-ended" or (answer["answer"] == "not-done" and answer["reason"] in PASSING)
+
+
+def checked(answer: Json) -> Json:
+    if answer["answer"] == "not-done":
+        raise NotDoneError(reason_of(answer), answer["reason"], answer.get("code"))
+    return answer

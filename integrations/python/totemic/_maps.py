@@ -1,0 +1,172 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Maps."""
+
+from __future__ import annotations
+
+import contextlib
+import copy
+import json
+import math
+from collections.abc import Iterator
+from typing import Any, Callable
+
+from ._base import Json, now
+from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError
+from ._locks import Lock
+from ._session import RESERVE_VERSION
+from ._values import Entry, entry_of, from_wire, to_wire
+from ._watches import NO_VERSION, Watch
+from ._writes import State
+
+# A turn delays other writers, so one lost attempt is not enough for it.
+_LOSSES_UNTIL_TURN = 2
+_TURN_MAX = 5.0
+_SLOW_FUNCTION = 0.02
+
+
+class Map(State):
+    """A map of the cluster. Keys are str, int, bool, bytes or UUID."""
+
+    def get(self, key: object) -> Any:
+        """The value, or None if there is no entry."""
+        entry = self.entry(key)
+        return None if entry is None else entry.value
+
+    def entry(self, key: object) -> Entry | None:
+        """The value with its version, as the latest write has left them."""
+        return entry_of(next(iter(self._read("get", {"key": to_wire(key)})["entries"]), None))
+
+    def items(self, prefix: str | None = None) -> list[tuple[Any, Entry]]:
+        """All entries at one moment, or those whose keys are strings with this prefix."""
+        entries = self._scan(prefix, NO_VERSION)["entries"]
+        return [(from_wire(each["key"]), Entry(from_wire(each["value"]), each["version"])) for each in entries]
+
+    def put(
+        self,
+        key: object,
+        value: object,
+        *,
+        ttl: float | None = None,
+        ephemeral: bool = False,
+        fence: Lock | None = None,
+    ) -> str:
+        """Returns the version of the entry. It ends after `ttl` seconds, or with the session if it is ephemeral."""
+        return str(self._change(_put(key, value, ttl, ephemeral), fence)["version"])
+
+    def replace(
+        self,
+        key: object,
+        expected: Entry | None,
+        value: object,
+        *,
+        ttl: float | None = None,
+        ephemeral: bool = False,
+        fence: Lock | None = None,
+    ) -> str:
+        """Like `put`, but raises `ConditionError` unless the entry is still `expected`. None expects no entry."""
+        condition: Json = {"ifExists": False} if expected is None else {"ifVersion": expected.version}
+        return str(self._change({**_put(key, value, ttl, ephemeral), **condition}, fence)["version"])
+
+    def update(self, key: object, function: Callable[[Any], object], *, default: object = None) -> Entry:
+        """Replaces the value by a function of it, or of `default` if there is no entry. Returns the new entry.
+
+        If others write the entry meanwhile, the function is called again, so it should have no side effects.
+        """
+        self._attachment.check_process()
+        deadline = self._deadline()
+        name = (self._path, json.dumps(to_wire(key)))
+        with self._client._lines.wait_in(name, deadline) as line, contextlib.ExitStack() as turn:
+            if line is None:
+                raise NotDoneError("the earlier functions on this key have not ended within the timeout")
+            current = self.entry(key)
+            losses, turn_end = 0, -math.inf
+            while now() < deadline:
+                # Each of many slow functions would waste two attempts before it asks for a turn.
+                needs_turn = losses >= _LOSSES_UNTIL_TURN or line.function_time > _SLOW_FUNCTION
+                if needs_turn and now() >= turn_end:
+                    turn.close()
+                    length = min(1 + 3 * line.function_time, _TURN_MAX)
+                    current = turn.enter_context(self._reserved(key, length, deadline))
+                    turn_end = now() + length
+                began = now()
+                value = function(copy.deepcopy(default) if current is None else current.value)
+                if needs_turn or losses + 1 == _LOSSES_UNTIL_TURN:
+                    line.function_time = now() - began
+                if now() >= deadline:
+                    break
+                try:
+                    return Entry(value, self.replace(key, current, value))
+                except ConditionError as unmet:
+                    current, losses = unmet.current, losses + 1
+        raise NotDoneError(f"the timeout is over, after {losses} attempts that others have overtaken")
+
+    @contextlib.contextmanager
+    def _reserved(self, key: object, turn: float, deadline: float) -> Iterator[Entry | None]:
+        """Yields the entry when its other writers give way, or without that after half of the time that is left."""
+        halfway = (now() + deadline) / 2
+        # A session has one reservation in a map.
+        with self._client._lines.wait_in(self._path, halfway) as line:
+            place, found = self._attachment.place, None
+            if line and place and place.version >= RESERVE_VERSION:
+                fields = {"map": self.name, "key": to_wire(key), "turnMs": round(turn * 1000)}
+                with contextlib.suppress(NotDoneError):
+                    found = self._attachment.ask("reserve", fields, halfway, place.session)
+            try:
+                yield self.entry(key) if found is None else entry_of(next(iter(found["entries"]), None))
+            except Exception:
+                # Any write to the key ends the turn.
+                with contextlib.suppress(TotemicError):
+                    self._change({"key": to_wire(key), "action": "CHECK"}, None)
+                raise
+
+    def remove(self, key: object, *, fence: Lock | None = None) -> bool:
+        """Returns whether there was an entry."""
+        try:
+            self._change({"key": to_wire(key), "action": "REMOVE", "ifExists": True}, fence)
+        except ConditionError:
+            return False
+        return True
+
+    def guard(self, lock: Lock) -> None:
+        """From now on, the map refuses the fenced writes of earlier holders. Call it before you read under a lock."""
+        self._change(None, lock)
+
+    def watch(self, prefix: str | None = None) -> Watch:
+        """Follows all entries, or those whose keys are strings with this prefix."""
+        return Watch(self, prefix)
+
+    def _idle_write(self) -> tuple[str, Json]:
+        return "write", {"changes": []}
+
+    def _change(self, change: Json | None, fence: Lock | None) -> Json:
+        fields: Json = {"changes": [change] if change else []}
+        if fence is not None:
+            fields["fence"] = {"name": fence.name, "token": fence.token}
+        answer = self._write("write", fields)
+        if answer["answer"] == "unmet":
+            raise ConditionError(entry_of(answer.get("current")))
+        if answer["answer"] == "stale-token":
+            raise LockLostError(f"map {self.name} has seen a later holder of the lock, so nothing was written")
+        return answer
+
+    def _scan(self, prefix: str | None, since: str) -> Json:
+        """Joins the pages of one moment."""
+        first = {"since": since} if prefix is None else {"since": since, "prefix": prefix}
+        deadline = self._deadline()
+        while now() < deadline:
+            page = whole = self._read("scan", first)
+            while "cursor" in page:
+                page = self._read("scan", {**first, "cursor": page["cursor"], "after": page["last"]})
+                if (page["version"], page["whole"]) != (whole["version"], whole["whole"]):
+                    break
+                whole["entries"] += page["entries"]
+                whole["removed"] = whole.get("removed", []) + page.get("removed", [])
+            else:
+                return whole
+        raise NotDoneError(f"map {self.name} could not be read within the timeout")
+
+
+def _put(key: object, value: object, ttl: float | None, ephemeral: bool) -> Json:
+    change = {"key": to_wire(key), "value": to_wire(value), "ephemeral": ephemeral}
+    return change if ttl is None else {**change, "ttlSeconds": math.ceil(ttl)}

@@ -1,0 +1,114 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Follows the changes of a state."""
+
+from __future__ import annotations
+
+import json
+import math
+import time
+from collections import deque
+from collections.abc import Iterator
+from typing import TYPE_CHECKING, Any
+
+from ._base import OVERDUE, PAUSE, now
+from ._errors import PASSING, NotDoneError, checked
+from ._session import Place
+from ._values import Entry, entry_of, from_wire
+
+if TYPE_CHECKING:
+    from ._maps import Map
+
+NO_VERSION = "0" * 32
+
+
+class Watch:
+    """Yields (key, entry) for each present entry, and then for each change. The entry of a removal is None.
+
+    Of several quick changes to one key, it may show only the last. It outlasts moves and outages. Only one thread may
+    read it, but any may close it.
+    """
+
+    def __init__(self, watched: Map, prefix: str | None) -> None:
+        self._map = watched
+        self._prefix = prefix
+        self._attachment = watched._attachment
+        self._number = next(self._attachment.numbers)
+        self._place: Place | None = None
+        self._is_stale: bool = True
+        self._version = NO_VERSION
+        # By the JSON of each key, because Python takes 1 and True for the same.
+        self._versions: dict[str, str] = {}
+        self._news: deque[tuple[Any, Entry | None]] = deque()
+        with self._attachment.changed:
+            self._attachment.watches[self._number] = self
+
+    def poll(self, timeout: float) -> tuple[Any, Entry | None] | None:
+        """The next change, or None if none comes within so many seconds, or the watch is closed."""
+        self._attachment.check_process()
+        deadline = now() + timeout
+        while not self._news and self._await_news(deadline):
+            try:
+                self._refresh()
+            except NotDoneError as failure:
+                self._is_stale = True
+                if failure.reason not in PASSING and not self._is_closed():
+                    raise
+                time.sleep(PAUSE)
+            if now() >= deadline:
+                break
+        return self._news.popleft() if self._news else None
+
+    def close(self) -> None:
+        if self._attachment.is_inherited():
+            return
+        with self._attachment.changed:
+            self._attachment.watches.pop(self._number, None)
+            self._attachment.changed.notify_all()
+            place = self._attachment.place
+        if place is not None and place is self._place:
+            place.post("unwatch", {"session": place.id, "id": self._number}, OVERDUE)
+
+    def __iter__(self) -> Iterator[tuple[Any, Entry | None]]:
+        return iter(lambda: self.poll(math.inf), None)
+
+    def __enter__(self) -> Watch:
+        return self
+
+    def __exit__(self, *error: object) -> None:
+        self.close()
+
+    def _is_closed(self) -> bool:
+        return self._attachment.is_closed or self._number not in self._attachment.watches
+
+    def _await_news(self, deadline: float) -> bool:
+        with self._attachment.changed:
+            while not self._is_closed():
+                place = self._attachment.place
+                if place is not None and (self._is_stale or place is not self._place):
+                    self._is_stale = False
+                    return True
+                if now() >= deadline:
+                    break
+                self._attachment.changed.wait(min(deadline - now(), OVERDUE))
+        return False
+
+    def _refresh(self) -> None:
+        place = self._attachment.place
+        if place is not None and place is not self._place:
+            key = {"base64": ""} if self._prefix is None else self._prefix
+            wish = {"session": place.id, "id": self._number, "map": self._map.name, "key": key, "prefix": True}
+            if checked(place.post("watch", wish))["answer"] != "done":
+                raise self._attachment.failure(None)
+            self._place = place
+        found = self._map._scan(self._prefix, self._version)
+        written = {json.dumps(each["key"]): each for each in found["entries"]}
+        removed = self._versions.keys() - written if found["whole"] else map(json.dumps, found.get("removed", []))
+        for text in sorted(removed):
+            if self._versions.pop(text, None):
+                self._news.append((from_wire(json.loads(text)), None))
+        for text, each in written.items():
+            if self._versions.get(text) != each["version"]:
+                self._versions[text] = each["version"]
+                self._news.append((from_wire(each["key"]), entry_of(each)))
+        self._version = found["version"]
