@@ -1,6 +1,6 @@
 # Copyright 2026 the Totemic authors.
 # SPDX-License-Identifier: Apache-2.0
-"""Locks, elections, maps and queues of a Totemic cluster.
+"""Locks, elections, maps, queues and topics of a Totemic cluster.
 
     with totemic.Client("https://keeper-1:7627,https://keeper-2:7627", token_file="token", ca_file="ca.pem") as client:
         with client.lock("order 17") as lock:
@@ -10,6 +10,7 @@ docs/develop/python.md is the manual, and docs/reference/client-protocol.md has 
 All objects are safe from any thread. A process that forks needs a client of its own in each child.
 """
 
+from ._changes import Change
 from ._client import Client
 from ._consumers import Consumer, Job
 from ._errors import (
@@ -23,18 +24,23 @@ from ._errors import (
 )
 from ._locks import Leader, Lock
 from ._maps import Map
-from ._queues import Queue
+from ._queues import DeadJob, JobCounts, Queue
+from ._topics import Event, Subscription, Topic
 from ._values import Entry, Int32, JsonInteger, JsonString, Stored
 from ._watches import Watch
 
 __all__ = [
     "BusyError",
+    "Change",
     "Client",
     "ConditionError",
     "Consumer",
+    "DeadJob",
     "Entry",
+    "Event",
     "Int32",
     "Job",
+    "JobCounts",
     "JsonInteger",
     "JsonString",
     "Leader",
@@ -45,6 +51,8 @@ __all__ = [
     "Queue",
     "RejectJobError",
     "Stored",
+    "Subscription",
+    "Topic",
     "TotemicError",
     "UnknownOutcomeError",
     "Watch",

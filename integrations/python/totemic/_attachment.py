@@ -5,35 +5,39 @@
 from __future__ import annotations
 
 import itertools
+import math
 import os
 import random
 import threading
 import time
-from collections import deque
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
-from ._base import LOG, OVERDUE, PAUSE, Json, now, start_thread
+from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, now
 from ._errors import NotDoneError, checked, is_passing, reason_of, refusal
+from ._heartbeats import Heartbeats, Patience
 from ._http import Server
+from ._search import Found, Scout, Search
 from ._session import OLDEST_VERSION, VERSION, Place, Session, untimed
 
 if TYPE_CHECKING:
-    from ._watches import Watch
+    from ._watches import Follower
 
-_HEARTBEAT_WAIT = 0.5
-_CONSUMERS_MAX = 32
 _BACKOFF_MAX = 6
+_ADMITTED_WITHIN = 4.0
 
 
 class Attachment:
-    """Keeps the client in a session, on a thread of its own.
+    """Keeps the client in a session, on a thread of its own. `Heartbeats` say when its node is in trouble.
 
     state      event                                            next state
     opening    a node opens a session                           placed
-    placed     heartbeat late or failed, node not serving,      searching
-               node leaving, a state lost or served elsewhere
-    searching  a node takes the session                         placed
+    placed     the node is in trouble                           searching
+    placed     the scout finds a better node                    moving
+    searching  the node recovers                                placed
+    searching  a node would take the session                    moving
+    moving     it takes the session                             placed
+    moving     it does not                                      searching
     any        no serving node for the timeout, session ended   opening, and all of the session is lost
     """
 
@@ -41,7 +45,7 @@ class Attachment:
         self.changed = threading.Condition()
         self.place: Place | None = None
         self.session: Session | None = None
-        self.watches: dict[int, Watch] = {}
+        self.watches: dict[int, Follower[Any]] = {}
         self.is_closed = False
         self.is_denied = False
         # How often the servers have become another cluster, as they do by a restore.
@@ -50,14 +54,14 @@ class Attachment:
         # Held during a move, which gives the session another id.
         self.moving = threading.Lock()
         self.numbers = itertools.count(1)
-        self._servers = deque(random.sample(servers, len(servers)))
+        self.timeout = timeout
+        self.patience = Patience(timeout)
+        # Why each server does not serve, by its URL.
+        self.obstacles: dict[str, str] = {}
+        self._servers = random.sample(servers, len(servers))
+        self._last = Found(self._servers[0], 0)
         self._name = name
-        self._timeout = timeout
-        self._obstacles: dict[str, str] = {}
-        self._looked = now()
-        self._node = 0
         self._backoff = 1
-        self._releasing = threading.Lock()
         self._process = os.getpid()
 
     def is_inherited(self) -> bool:
@@ -69,7 +73,7 @@ class Attachment:
             raise RuntimeError("this client belongs to the parent process: make a new one after a fork")
 
     def trouble(self) -> str:
-        return "; ".join(["no server serves this client", *list(self._obstacles.values())])
+        return "; ".join(["no server serves this client", *list(self.obstacles.values())])
 
     def run(self) -> None:
         while not self.is_closed:
@@ -86,26 +90,26 @@ class Attachment:
                 session.is_over = True
                 session.lose(list(session.states))
                 self.session = None
-                self._leave()
+                self._leave(None)
             if not self.is_closed:
                 LOG.warning("Losing all locks, jobs and ephemeral entries: %s", why)
 
     def _open(self) -> Session | None:
         denials = 0
-        for _ in range(len(self._servers)):
-            self._servers.rotate()
-            wish = {"version": VERSION, "name": self._name, "timeoutMs": round(self._timeout * 1000)}
+        first = self._servers.index(self._last.server) + 1
+        for server in self._servers[first:] + self._servers[:first]:
+            wish = {"version": VERSION, "name": self._name, "timeoutMs": round(self.timeout * 1000)}
             sent = now()
-            answer = self._servers[0].post(0, "open-session", wish, 4 * OVERDUE)
+            answer = server.post(0, "open-session", wish, _ADMITTED_WITHIN)
             if answer["answer"] == "session-opened" and (
                 answer["version"] < OLDEST_VERSION or "resumable" not in answer
             ):
                 answer = refusal("NOT_READY", "the Python client needs a later build of Totemic on all nodes")
             if answer["answer"] == "session-opened":
                 session = Session(answer["session"], sent)
-                self._settle(session, answer)
+                self._settle(session, server, answer)
                 return session
-            self._obstacles[self._servers[0].url] = reason_of(answer)
+            self.obstacles[server.url] = reason_of(answer)
             denials += answer.get("reason") == "REFUSED"
             # A node that is full or slow needs its time for the clients that it has admitted.
             if answer.get("reason") == "FULL" or now() - sent > OVERDUE:
@@ -115,7 +119,7 @@ class Attachment:
             self.changed.notify_all()
         return None
 
-    def _settle(self, session: Session, opened: Json) -> None:
+    def _settle(self, session: Session, server: Server, opened: Json) -> None:
         cluster = opened.get("cluster", self._cluster)
         if self._cluster not in (None, cluster):
             LOG.warning(
@@ -129,124 +133,93 @@ class Attachment:
         with self.changed:
             session.id = opened["session"]
             self.session = session
-            self.place = Place(session, session.id, self._servers[0], opened["node"], opened["version"])
-            self._node = opened["node"]
+            self.place = Place(session, session.id, server, opened["node"], opened["version"])
+            self._last = Found(server, opened["node"])
             self._backoff = 1
-            self._obstacles.clear()
+            self.obstacles.clear()
+            Heartbeats(self, self.place)
             self.changed.notify_all()
-        LOG.info("Attached to node %d at %s", opened["node"], self._servers[0].url)
+        LOG.info("Attached to node %d at %s", opened["node"], server.url)
 
-    def _leave(self) -> None:
+    def _leave(self, to: Found | None) -> None:
+        """A node that still answers heartbeats also answers the calls that it has, so only others are cut off."""
         with self.changed:
-            if self.place is not None and not self.is_closed:
-                self.place.server.hang_up()
+            left = self.place
+            if left is not None and not self.is_closed and (left.has_failed or now() >= left.answer_due):
+                left.server.connections.hang_up(keeps=lambda each: each.node in (0, to and to.node))
             self.place = None
             self.changed.notify_all()
 
     def _attend(self, session: Session) -> str:
         """Returns why the session is over."""
-        left = now()
+        scout, search = Scout(self._servers, self._last), None
         while not self.is_closed:
-            # Only a heartbeat counts as contact. Otherwise a slow client could keep its locks by moving for ever.
-            if now() - session.contact > self._timeout:
-                return self.trouble()
-            if self.place is not None:
-                answer = self._beat(self.place)
-                left = now()
-            else:
-                answer = self._search(session, now() - left)
-            if answer["answer"] == "session-ended" and "explanation" in answer:
-                return reason_of(answer)
+            with self.changed:
+                place, states = self.place, session.needed_states()
+                # Only a heartbeat counts as contact. Otherwise a slow client could keep its locks by moving for ever.
+                deadline = session.contact + self.timeout
+                if now() >= deadline:
+                    return self.trouble()
+                if place and place.ended_because:
+                    return place.ended_because
+                if place and place.must_leave:
+                    self._leave(None)
+                    # A node that takes the session and fails its first heartbeat must not be asked without a pause.
+                    self.changed.wait(0 if place.last_status else PAUSE)
+                    continue
+                if place and now() < (due := min(place.answer_due, place.search_due)):
+                    search = None
+                    if not (place.is_serving and scout.is_due(place)):
+                        self.changed.wait(min(due, deadline) - now())
+                        continue
+                elif search is None:
+                    search = self._begin_search()
+                    scout.on_trouble()
+                elif now() < search.next_due:
+                    self.changed.wait(min(search.next_due, deadline) - now())
+                    continue
+            found = self._ask(search, states, deadline) if search else place and scout.look(place, states)
+            if found and (ended_because := self._move(session, found)):
+                return ended_because
         return "the client is closed"
 
-    def _beat(self, place: Place) -> Json:
-        wait = _HEARTBEAT_WAIT if place.last_status else 0
+    def _begin_search(self) -> Search:
+        if self.place and now() >= self.place.answer_due:
+            self.patience.on_silence()
+            self.obstacles[self.place.server.url] = f"{self.place.server.url}: it does not answer"
+        return Search(self._servers, self._last, self.obstacles)
+
+    def _ask(self, search: Search, states: list[str], deadline: float) -> Found | None:
+        """None also if the present node has recovered meanwhile, or if its heartbeats are about to find that."""
+        found = search.ask_next(states, deadline)
         with self.changed:
-            # One too many is listed until the node has refused it.
-            consumers = list(place.session.consumers)[:_CONSUMERS_MAX]
-        sent = now()
-        fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
-        answer = place.post("heartbeat", fields, wait)
-        if answer["answer"] != "status":
-            self._obstacles[place.server.url] = reason_of(answer)
-            self._leave()
-            return answer
-        with self.changed:
-            self._on_status(place, answer, sent)
-        if answer["leaving"] or not answer["serving"]:
-            self._obstacles[place.server.url] = f"node {place.node} is leaving, or has no quorum"
-            self._leave()
-        elif answer.get("lost") or self._is_served_elsewhere([*answer.get("unserved", []), *place.unread.copy()]):
-            self._leave()
-        return answer
+            place = self.place
+            if found and place and now() < place.answer_due and not place.must_leave:
+                return None if found.node == place.node or now() < place.search_due else found
+            return found
 
-    def _on_status(self, place: Place, status: Json, sent: float) -> None:
-        session = place.session
-        if status["serving"] and not status["leaving"]:
-            session.contact = sent
-        for each in status["locks"]:
-            if each["id"] in session.locks:
-                session.locks[each["id"]]._on_answer(each, sent)
-        unwanted = [each["id"] for each in status["locks"] if each["id"] not in session.locks]
-        if unwanted and self._releasing.acquire(blocking=False):
-            start_thread("release", lambda: self._release(place, unwanted))
-        changed = {each["id"] for each in status["changes"]}
-        for number, watch in self.watches.items():
-            watch._is_stale |= number in changed or status["number"] != place.last_status + 1
-        for number, enrolment in session.consumers.items():
-            enrolment.is_due |= number in status.get("consumers", [])
-        place.last_status = status["number"]
-        session.lose(status.get("lost", []))
-        self.changed.notify_all()
-
-    def _release(self, place: Place, numbers: list[int]) -> None:
-        """A release may have been lost, or have been overtaken by its own request."""
-        try:
-            for number in numbers:
-                place.post("release", {"session": place.id, "id": number})
-        finally:
-            self._releasing.release()
-
-    def _is_served_elsewhere(self, states: list[str]) -> bool:
-        """Asks one other server now and then, so that the leases are still renewed in time."""
-        if not states or now() - self._looked < 2 * OVERDUE:
-            return False
-        answer = random.choice(list(self._servers)[1:] or self._servers).post(
-            0, "check-states", {"states": states}, OVERDUE
-        )
-        self._looked = now()
-        return answer["answer"] == "checked" and not answer["absent"] and not answer["unserved"]
-
-    def _search(self, session: Session, searched: float) -> Json:
-        """Asks the next server, and moves there if its node would serve."""
-        self._servers.rotate()
-        server = self._servers[0]
-        with self.changed:
-            tables = {lock._table for lock in session.locks.values()}
-            states = [state for state in session.states if state in tables or state.startswith(("map/", "queue/"))]
-        answer = server.post(0, "check-states", {"states": states}, OVERDUE + searched / 4)
-        if answer["answer"] == "checked" and (answer["absent"] or answer["unserved"]) and searched < 2 * OVERDUE:
-            answer = refusal("NOT_READY", f"{server.url} does not serve {answer['absent'] + answer['unserved']}")
-        if answer["answer"] == "checked" and answer.get("full") and answer["node"] != self._node:
-            answer = refusal("FULL", f"{server.url} has no room for another client")
+    def _move(self, session: Session, to: Found) -> str | None:
+        """Returns why the session is over, if the node says that it is."""
         with self.moving:
-            if answer["answer"] == "checked" and not self.is_closed:
-                answer = self._resume(session, server, answer["node"])
+            if self.is_closed:
+                return None
+            self._leave(to)
+            answer = self._resume(session, to)
             if answer["answer"] == "session-opened":
-                self._settle(session, answer)
-        if answer["answer"] != "session-opened":
-            self._obstacles[server.url] = reason_of(answer)
-            time.sleep(PAUSE)
-        return answer
+                self._settle(session, to.server, answer)
+                return None
+        self.obstacles[to.server.url] = reason_of(answer)
+        time.sleep(PAUSE)
+        return answer.get("explanation") if answer["answer"] == "session-ended" else None
 
-    def _resume(self, session: Session, server: Server, node: int) -> Json:
+    def _resume(self, session: Session, to: Found) -> Json:
         wish = self._resumption(session)
-        answer = server.post(node, "resume-session", wish, 2 * OVERDUE)
+        answer = to.server.post(to.node, "resume-session", wish, _ADMITTED_WITHIN)
         # A node tells its version only when it has taken the session, and refuses the fields that it does not know.
         if answer.get("reason") == "REFUSED" and any("retryFor" in each["redelivery"] for each in wish["consumers"]):
             wish = self._resumption(session)
             wish["consumers"] = [untimed(each) for each in wish["consumers"]]
-            answer = server.post(node, "resume-session", wish, 2 * OVERDUE)
+            answer = to.server.post(to.node, "resume-session", wish, _ADMITTED_WITHIN)
         return answer
 
     def _resumption(self, session: Session) -> Json:
@@ -261,8 +234,15 @@ class Attachment:
                 "consumers": [each.kept() for each in session.consumers.values()],
             }
 
-    def places(self, deadline: float, session: Session | None = None) -> Iterator[Place]:
-        """The place for each attempt at a call, until the deadline, or until the given session is over."""
+    def serving_place(self) -> Place | None:
+        place = self.place
+        return place if place and place.is_well() else None
+
+    def places(self, deadline: float, session: Session | None = None, in_outage: float = math.inf) -> Iterator[Place]:
+        """The place for each attempt at a call, until the deadline, or until the given session is over.
+
+        `in_outage` is an earlier deadline, which counts only while no node serves the client.
+        """
 
         def is_over() -> bool:
             return self.is_closed or (session is not None and session.is_over)
@@ -272,13 +252,11 @@ class Attachment:
         while True:
             with self.changed:
                 self.changed.wait_for(lambda: self.place is not tried or is_over(), PAUSE)  # noqa: B023
-                while self.place is None and not is_over() and now() < deadline:
-                    self.changed.wait(min(deadline - now(), OVERDUE))
-                if self.is_closed:
+                while not (place := self.serving_place()) and not is_over() and now() < min(deadline, in_outage):
+                    self.changed.wait(min(deadline - now(), in_outage - now(), OVERDUE))
+                if place is None or is_over() or (tried is not None and now() >= deadline):
                     return
-                if self.place is None or is_over() or (tried is not None and now() >= deadline):
-                    return
-                tried = self.place
+                tried = place
             yield tried
 
     def ask(self, name: str, fields: Json, deadline: float, session: Session | None = None) -> Json:
@@ -298,16 +276,18 @@ class Attachment:
     def failure(self, why: str | None) -> NotDoneError:
         if self.is_closed:
             return NotDoneError("the client is closed", "REFUSED")
-        return NotDoneError(why if why and self.place else self.trouble())
+        return NotDoneError(why if why and self.serving_place() else self.trouble())
 
-    def attach(self, state: str, create: bool, deadline: float) -> tuple[Session, object]:
+    def attach(self, state: str, create: bool, deadline: float, in_outage: float = math.inf) -> tuple[Session, object]:
         """Returns the session, and what stands for its attachment to the state."""
         why = None
-        for place in self.places(deadline):
+        for place in self.places(deadline, in_outage=in_outage):
             with self.changed:
                 if state in place.session.states:
                     return place.session, place.session.states[state]
-            answer = place.post("attach", {"session": place.id, "state": state, "create": create})
+            wait = min(CALL_MAX, max(OVERDUE, in_outage - now()))
+            fields = {"session": place.id, "state": state, "create": create, "timeoutMs": round(wait * 1000)}
+            answer = place.post("attach", fields, wait)
             if is_passing(answer):
                 why = reason_of(answer)
                 continue

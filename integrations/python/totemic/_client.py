@@ -21,11 +21,12 @@ from ._lines import Lines
 from ._locks import Leader, Lock, table_of
 from ._maps import Map
 from ._queues import Queue
+from ._search import NODES_OF_A_SERVER
 from ._session import Place, Session
+from ._topics import Topic
 from ._writes import Turn, Writes
 
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
-_NODES_OF_A_SERVER = 3
 
 
 class Client:
@@ -34,7 +35,8 @@ class Client:
     `servers` are URLs, as a list or with commas. They, `token_file` and `ca_file` default to the variables
     TOTEMIC_SERVERS, TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE, and then to the files in TOTEMIC_CLIENT_FOLDER. With
     `folder`, which `totemic setup` writes, no variable counts. A call is tried for `timeout` seconds. If this process
-    dies, others wait for `session_timeout` seconds.
+    dies, others wait for `session_timeout` seconds. With the `prefix` billing/, the map orders is billing/orders in the
+    cluster, and so it is with all other names and the keys of locks.
     """
 
     def __init__(
@@ -48,7 +50,11 @@ class Client:
         name: str | None = None,
         timeout: float = 30,
         session_timeout: float = 10,
+        prefix: str = "",
     ) -> None:
+        if re.search(r"""[\s,"'*]""", prefix):
+            raise ValueError(f"the prefix is {prefix!r}, must have no blank, comma, quote or asterisk")
+        self._prefix = prefix + "/" if prefix[-1:].isalnum() else prefix
         variables = {} if folder else dict(os.environ)
         folder = folder or variables.get("TOTEMIC_CLIENT_FOLDER")
         servers = servers or variables.get("TOTEMIC_SERVERS")
@@ -72,21 +78,27 @@ class Client:
         self._turns: dict[str, Turn] = {}
         self._lines = Lines()
         tls = Trust(ca_file).context
-        self._servers = [Server(url if "://" in url else "http://" + url, tls, self._read_token) for url in urls]
+        self._servers = [
+            Server(url if "://" in url else "http://" + url, tls, self._read_token, len(urls) == 1) for url in urls
+        ]
         attachment = self._attachment = Attachment(self._servers, self.name, session_timeout)
         self._writes = Writes(attachment)
-        start_thread("heartbeats", attachment.run)
+        start_thread("session", attachment.run)
         with attachment.changed:
             attachment.changed.wait_for(lambda: attachment.session or attachment.is_denied, timeout)
             if attachment.session is None:
                 attachment.is_closed = True
+                for server in self._servers:
+                    server.connections.close()
                 raise NotDoneError(attachment.trouble(), "REFUSED" if attachment.is_denied else "NOT_READY")
 
     def lock(self, key: str, *, timeout: float | None = None, shared: bool = False) -> Lock:
         """Waits for the lock, and raises `BusyError` after `timeout` seconds. It is not reentrant.
 
+        If no node serves this client by then, the call raises `NotDoneError` about a second later.
         At the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
         """
+        key = self._resolve(key)
         if any(lock._table == "locks" and lock.name == key for lock in self._locks_of_thread()):
             raise RuntimeError(
                 f"this thread holds {key!r} already, and would wait for itself. With a pool of threads or asyncio,"
@@ -96,7 +108,7 @@ class Client:
 
     def election(self, name: str, *, value: str | None = None, timeout: float | None = None) -> Lock:
         """Waits until this client leads, and shows `value` to those who ask. It leads while `is_held` is true."""
-        lead = self._acquire({"election": name}, timeout)
+        lead = self._acquire({"election": self._resolve(name)}, timeout)
         try:
             if value is not None:
                 deadline = now() + self._timeout
@@ -111,16 +123,20 @@ class Client:
 
     def leader_of(self, election: str) -> Leader | None:
         """None if nobody leads. The answer may be out of date when it arrives."""
-        answer = self._attachment.ask("get-leader", {"election": election}, now() + self._timeout)
+        answer = self._attachment.ask("get-leader", {"election": self._resolve(election)}, now() + self._timeout)
         return Leader(answer["name"], answer["token"], answer.get("value")) if "name" in answer else None
 
     def map(self, name: str) -> Map:
         """Keepers create the map at its first use."""
-        return Map(self, "map", name)
+        return Map(self, "map", self._resolve(name))
 
     def queue(self, name: str) -> Queue:
         """Keepers create the queue at its first use."""
-        return Queue(self, "queue", name)
+        return Queue(self, "queue", self._resolve(name))
+
+    def topic(self, name: str) -> Topic:
+        """Keepers create the topic at its first use."""
+        return Topic(self, "topic", self._resolve(name))
 
     def close(self) -> None:
         """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""
@@ -155,7 +171,7 @@ class Client:
         if session is not None and not is_closed and not is_in_use and is_settled:
             self._close_on_any_node(session, states, place)
         for server in self._servers:
-            server.hang_up()
+            server.connections.close()
 
     def _close_on_any_node(self, session: Session, states: list[str], place: Place | None) -> None:
         """Just after a node has failed, the others refuse for a moment. So each is asked several times."""
@@ -171,7 +187,7 @@ class Client:
                     return
                 # Only the refusals of a node have a code.
                 unreached = 0 if "code" in answer or answer.get("reason") == "UNKNOWN" else unreached + 1
-            if not states or unreached >= _NODES_OF_A_SERVER * len(servers) or now() >= deadline:
+            if not states or unreached >= NODES_OF_A_SERVER * len(servers) or now() >= deadline:
                 return
             time.sleep(PAUSE)
 
@@ -181,10 +197,18 @@ class Client:
     def __exit__(self, *error: object) -> None:
         self.close()
 
+    def _resolve(self, name: str) -> str:
+        """A name that has the prefix already stays as it is, and ../common/rates means common/rates."""
+        if not self._prefix or not name or name.startswith(self._prefix):
+            return name
+        return name.removeprefix("../") if name.startswith("../") else self._prefix + name
+
     def _acquire(self, wish: Json, timeout: float | None) -> Lock:
         give_up = math.inf if timeout is None else now() + timeout
         while True:
-            session, attached = self._attachment.attach(table_of(wish), True, give_up + self._timeout)
+            session, attached = self._attachment.attach(
+                table_of(wish), True, give_up + self._timeout, give_up + OVERDUE
+            )
             lock = Lock(self, session, wish, give_up)
             with self._attachment.changed:
                 if session.states.get(lock._table) is not attached:
@@ -199,7 +223,7 @@ class Client:
                 lock.release()
                 raise
             lock.release()
-            if now() >= give_up + self._timeout:
+            if now() >= give_up + (self._timeout if self._attachment.serving_place() else OVERDUE):
                 raise self._attachment.failure(reason_of(lock._refusal) if lock._refusal else None)
             time.sleep(PAUSE)
 

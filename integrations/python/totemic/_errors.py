@@ -32,11 +32,12 @@ class UnknownOutcomeError(TotemicError):
 
 
 class ConditionError(NotDoneError):
-    """The entry is not as the write has demanded. `current` is the entry, or None if there is none."""
+    """An entry is not as the write has demanded. `current` is the entry under `key`, or None if there is none."""
 
-    def __init__(self, current: Entry | None) -> None:
+    def __init__(self, current: Entry | None, key: object = None) -> None:
         super().__init__("the condition of the write does not hold", "REFUSED", "UNMET")
         self.current = current
+        self.key = key
 
 
 class BusyError(NotDoneError):

@@ -52,6 +52,17 @@ class Lock:
         if not self.is_held:
             raise LockLostError(f"the lease of {self.name!r} has ended, so another client may hold it")
 
+    def downgrade(self) -> None:
+        """Turns this into a shared lock, after the writes that any thread has called while it was held."""
+        self.check()
+        client = self._client
+        if not client._writes.await_term(self):
+            raise NotDoneError(
+                f"{self.name!r} stays exclusive, because a write with an unknown outcome may still be made"
+            )
+        # A move still names the request as it was made, or the next node would take it for another one.
+        client._attachment.ask("downgrade", {"id": self._number}, now() + client._timeout, self._session)
+
     def release(self) -> None:
         """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first."""
         attachment, writes = self._client._attachment, self._client._writes
@@ -79,9 +90,9 @@ class Lock:
         with attachment.changed:
             self._is_lost = True
             self._client._writes.forget_settled()
-            place = attachment.place if self._session.locks.pop(self._number, None) else None
+            place = attachment.serving_place() if self._session.locks.pop(self._number, None) else None
         if place is not None:
-            # If this fails, the next heartbeat lists the lock, and the release is repeated.
+            # If this fails or is left out, the next heartbeat lists the lock, and the release is repeated.
             place.post("release", {"session": place.id, "id": self._number}, OVERDUE)
 
     def __enter__(self) -> Lock:
@@ -114,7 +125,7 @@ class Lock:
     def _await_grant(self) -> bool:
         """False if the request was lost, or could not be served, and may be made anew."""
         attachment = self._client._attachment
-        for place in attachment.places(self._give_up + self._client._timeout, self._session):
+        for place in attachment.places(self._give_up + self._client._timeout, self._session, self._give_up + OVERDUE):
             sent = now()
             answer = place.post("acquire", {**self._request(), "session": place.id, "waitMs": 1000}, 1)
             with attachment.changed:

@@ -8,16 +8,18 @@ import contextlib
 import copy
 import json
 import math
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from typing import Any, Callable
 
 from ._base import Json, now
+from ._changes import Change
 from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError
 from ._locks import Lock
 from ._session import RESERVE_VERSION
+from ._states import State
 from ._values import Entry, entry_of, from_wire, to_wire
 from ._watches import NO_VERSION, Watch
-from ._writes import State
+from ._writes import Write
 
 # A turn delays other writers, so one lost attempt is not enough for it.
 _LOSSES_UNTIL_TURN = 2
@@ -37,6 +39,10 @@ class Map(State):
         """The value with its version, as the latest write has left them."""
         return entry_of(next(iter(self._read("get", {"key": to_wire(key)})["entries"]), None))
 
+    def size(self) -> int:
+        """The number of entries."""
+        return int(self._read("count", {})["size"])
+
     def items(self, prefix: str | None = None) -> list[tuple[Any, Entry]]:
         """All entries at one moment, or those whose keys are strings with this prefix."""
         entries = self._scan(prefix, NO_VERSION)["entries"]
@@ -52,7 +58,7 @@ class Map(State):
         fence: Lock | None = None,
     ) -> str:
         """Returns the version of the entry. It ends after `ttl` seconds, or with the session if it is ephemeral."""
-        return str(self._change(_put(key, value, ttl, ephemeral), fence)["version"])
+        return self.write([Change.put(key, value, ttl=ttl, ephemeral=ephemeral)], fence=fence)
 
     def replace(
         self,
@@ -65,13 +71,33 @@ class Map(State):
         fence: Lock | None = None,
     ) -> str:
         """Like `put`, but raises `ConditionError` unless the entry is still `expected`. None expects no entry."""
-        condition: Json = {"ifExists": False} if expected is None else {"ifVersion": expected.version}
-        return str(self._change({**_put(key, value, ttl, ephemeral), **condition}, fence)["version"])
+        return self.write([Change.put(key, value, ttl=ttl, ephemeral=ephemeral).expecting(expected)], fence=fence)
 
-    def update(self, key: object, function: Callable[[Any], object], *, default: object = None) -> Entry:
+    def write(self, changes: Sequence[Change], *, fence: Lock | None = None) -> str:
+        """Makes all changes, or raises `ConditionError` and makes none. Returns the version of the new entries."""
+        fields: Json = {"changes": [each._to_wire() for each in changes]}
+        if fence is not None:
+            fields["fence"] = {"name": fence.name, "token": fence.token}
+        answer = self._write("write", fields)
+        if answer["answer"] == "unmet":
+            raise ConditionError(entry_of(answer.get("current")), changes[answer["change"]].key)
+        if answer["answer"] == "stale-token":
+            raise LockLostError(f"map {self.name} has seen a later holder of the lock, so nothing was written")
+        return str(answer["version"])
+
+    def update(
+        self,
+        key: object,
+        function: Callable[[Any], object],
+        *,
+        default: object = None,
+        ttl: float | None = None,
+        keep_ttl: bool = False,
+    ) -> Entry:
         """Replaces the value by a function of it, or of `default` if there is no entry. Returns the new entry.
 
         If others write the entry meanwhile, the function is called again, so it should have no side effects.
+        With `keep_ttl`, an entry that exists keeps its lifetime, and `ttl` counts only for a new one.
         """
         self._attachment.check_process()
         deadline = self._deadline()
@@ -96,7 +122,8 @@ class Map(State):
                 if now() >= deadline:
                     break
                 try:
-                    return Entry(value, self.replace(key, current, value))
+                    change = Change.put(key, value, ttl=ttl, keep_ttl=keep_ttl).expecting(current)
+                    return Entry(value, self.write([change]))
                 except ConditionError as unmet:
                     current, losses = unmet.current, losses + 1
         raise NotDoneError(f"the timeout is over, after {losses} attempts that others have overtaken")
@@ -117,38 +144,37 @@ class Map(State):
             except Exception:
                 # Any write to the key ends the turn.
                 with contextlib.suppress(TotemicError):
-                    self._change({"key": to_wire(key), "action": "CHECK"}, None)
+                    self.write([Change(key, {"action": "CHECK"})])
                 raise
 
-    def remove(self, key: object, *, fence: Lock | None = None) -> bool:
-        """Returns whether there was an entry."""
+    def remove(self, key: object, *, expected: Entry | None = None, fence: Lock | None = None) -> bool:
+        """Returns whether there was an entry. With `expected`, raises `ConditionError` unless it is still that one."""
+        if expected is None:
+            return self._change_if_present(Change.remove(key), fence)
+        self.write([Change.remove(key).expecting(expected)], fence=fence)
+        return True
+
+    def touch(self, key: object, ttl: float | None, *, fence: Lock | None = None) -> bool:
+        """Lets the entry end `ttl` seconds from now, or never with None. Returns whether there is one."""
+        return self._change_if_present(Change.touch(key, ttl), fence)
+
+    def _change_if_present(self, change: Change, fence: Lock | None) -> bool:
         try:
-            self._change({"key": to_wire(key), "action": "REMOVE", "ifExists": True}, fence)
+            self.write([change._with({"ifExists": True})], fence=fence)
         except ConditionError:
             return False
         return True
 
     def guard(self, lock: Lock) -> None:
         """From now on, the map refuses the fenced writes of earlier holders. Call it before you read under a lock."""
-        self._change(None, lock)
+        self.write([], fence=lock)
 
     def watch(self, prefix: str | None = None) -> Watch:
         """Follows all entries, or those whose keys are strings with this prefix."""
         return Watch(self, prefix)
 
-    def _idle_write(self) -> tuple[str, Json]:
-        return "write", {"changes": []}
-
-    def _change(self, change: Json | None, fence: Lock | None) -> Json:
-        fields: Json = {"changes": [change] if change else []}
-        if fence is not None:
-            fields["fence"] = {"name": fence.name, "token": fence.token}
-        answer = self._write("write", fields)
-        if answer["answer"] == "unmet":
-            raise ConditionError(entry_of(answer.get("current")))
-        if answer["answer"] == "stale-token":
-            raise LockLostError(f"map {self.name} has seen a later holder of the lock, so nothing was written")
-        return answer
+    def _settle(self, astray: Write, write: Write) -> None:
+        self._make(write, "write", {"changes": []})
 
     def _scan(self, prefix: str | None, since: str) -> Json:
         """Joins the pages of one moment."""
@@ -165,8 +191,3 @@ class Map(State):
             else:
                 return whole
         raise NotDoneError(f"map {self.name} could not be read within the timeout")
-
-
-def _put(key: object, value: object, ttl: float | None, ephemeral: bool) -> Json:
-    change = {"key": to_wire(key), "value": to_wire(value), "ephemeral": ephemeral}
-    return change if ttl is None else {**change, "ttlSeconds": math.ceil(ttl)}

@@ -6,15 +6,19 @@ from __future__ import annotations
 
 import inspect
 import math
-from typing import TYPE_CHECKING, Callable
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from typing import TYPE_CHECKING, Any, Callable
 from uuid import uuid4
 
 from ._base import Json
 from ._consumers import NOT_RUN, Consumer
 from ._errors import NotDoneError
 from ._session import RETRY_TIME_VERSION
-from ._values import to_wire
-from ._writes import State
+from ._states import State
+from ._values import from_wire, to_wire
+from ._writes import Write
 
 if TYPE_CHECKING:
     from ._consumers import Job
@@ -23,13 +27,81 @@ _RETRY_PAUSE_MAX = 60
 _INT_MAX = 2**31 - 1
 
 
+@dataclass(frozen=True)
+class JobCounts:
+    """How many jobs are not due yet, wait for a consumer, are running, and have used up their attempts."""
+
+    waiting: int
+    ready: int
+    claimed: int
+    dead: int
+
+
+@dataclass(frozen=True)
+class DeadJob:
+    """A job that has used up its attempts, with the error of the last one."""
+
+    id: str
+    value: Any
+    attempts: int
+    error: str
+
+
 class Queue(State):
     """A queue of jobs. Each job is run at least once, and again only if an attempt fails or is lost."""
 
-    def put(self, value: object, *, id: str | None = None, delay: float = 0) -> bool:
-        """Adds a job, which is due after `delay` seconds. Returns False if a job with this id exists."""
+    def put(
+        self,
+        value: object,
+        *,
+        id: str | None = None,
+        delay: float = 0,
+        at: datetime | None = None,
+        replace: bool = False,
+    ) -> bool:
+        """Adds a job, which is due after `delay` seconds, or `at` a time. Returns False if a job with this id exists.
+
+        With `replace`, the job takes the place of that one instead, or follows it if it is running.
+        """
         fields = {"value": to_wire(value), "delaySeconds": math.ceil(delay)}
-        return bool(self._write("put-job", fields if id is None else {**fields, "id": id})["accepted"])
+        if id is not None:
+            fields["id"] = id
+        if at is not None:
+            fields["atMs"] = math.ceil(at.timestamp() * 1000)
+        if replace:
+            fields["replace"] = True
+        return bool(self._write("put-job", fields)["accepted"])
+
+    def repeat(
+        self, id: str, value: object, *, every: int | None = None, cron: str | None = None, zone: str = "UTC"
+    ) -> bool:
+        """Runs a job `every` so many seconds, or by a `cron` expression in a time zone, until it is cancelled.
+
+        Returns False if the job exists with the same value and schedule.
+        """
+        if (every is None) == (cron is None):
+            raise ValueError("give either every or cron")
+        schedule = f"every PT{every}S" if cron is None else f"cron {zone} {' '.join(cron.split())}"
+        return bool(self._write("put-job", {"id": id, "value": to_wire(value), "schedule": schedule})["accepted"])
+
+    def cancel(self, id: str) -> bool:
+        """Removes a job, whatever its state. Returns whether there was one."""
+        return bool(self._write("cancel-job", {"id": id})["accepted"])
+
+    def retry(self, id: str) -> bool:
+        """Makes a dead job ready again. Returns whether there was one."""
+        return bool(self._write("retry-job", {"id": id})["accepted"])
+
+    def counts(self) -> JobCounts:
+        counts = self._read("count-jobs", {})["counts"]
+        return JobCounts(counts["waiting"], counts["ready"], counts["claimed"], counts["dead"])
+
+    def dead_jobs(self) -> Iterator[DeadJob]:
+        """In the order of their ids. They are read a page at a time."""
+        last = ""
+        while page := self._read("count-jobs", {"deadAfter": last})["dead"]:
+            yield from (DeadJob(each["id"], from_wire(each["value"]), each["attempts"], each["error"]) for each in page)
+            last = page[-1]["id"]
 
     def consume(
         self,
@@ -64,8 +136,8 @@ class Queue(State):
                 "REFUSED",
             )
 
-    def _idle_write(self) -> tuple[str, Json]:
-        return "cancel-job", {"id": str(uuid4())}
+    def _settle(self, astray: Write, write: Write) -> None:
+        self._make(write, "cancel-job", {"id": str(uuid4())})
 
 
 def _redelivery(max_attempts: int | None, retry_for: float | None) -> Json:

@@ -4,11 +4,12 @@
 
 from __future__ import annotations
 
+import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
-from ._base import CALL_MAX, OVERDUE, Json
+from ._base import CALL_MAX, OVERDUE, Json, now
 from ._http import Server
 
 if TYPE_CHECKING:
@@ -19,6 +20,7 @@ VERSION = 8
 OLDEST_VERSION = 7
 RETRY_TIME_VERSION = 8
 RESERVE_VERSION = 8
+MANY_CONSUMERS_VERSION = 8
 
 
 @dataclass(eq=False)
@@ -33,6 +35,11 @@ class Session:
     states: dict[str, object] = field(default_factory=dict)
     locks: dict[int, Lock] = field(default_factory=dict)
     consumers: dict[int, Enrolment] = field(default_factory=dict)
+
+    def needed_states(self) -> list[str]:
+        """The states that a node must serve for this session. A table without a lock is opened when it is needed."""
+        tables = {lock._table for lock in self.locks.values()}
+        return [state for state in self.states if state in tables or state.startswith(("map/", "queue/", "topic/"))]
 
     def lose(self, states: Sequence[str]) -> None:
         for state in states:
@@ -53,8 +60,26 @@ class Place:
     node: int
     version: int
     last_status: int = 0
+    # The heartbeats set the following fields, under `Attachment.changed`.
+    is_serving: bool = True
+    # Whether the connection of the last heartbeat has broken.
+    has_failed: bool = False
+    # When the next answer to a heartbeat is late.
+    answer_due: float = field(default_factory=lambda: now() + OVERDUE)
+    # When to look for another node although this one answers.
+    search_due: float = math.inf
+    # Whether this node is of no more use, even while no other one is found.
+    must_leave: bool = False
+    # Why the session is over for good.
+    ended_because: str | None = None
+    # The states that the node does not serve, each with the time since which it has said so.
+    unserved: dict[str, float] = field(default_factory=dict)
     # The maps whose last read has waited in vain. Heartbeats tell only of those that are attached or watched.
     unread: set[str] = field(default_factory=set)
+
+    def is_well(self) -> bool:
+        """Other calls wait while this is false, because they would only cost a node in trouble further connections."""
+        return self.is_serving and now() < self.answer_due
 
     def post(self, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
         if name == "consume" and self.version < RETRY_TIME_VERSION:

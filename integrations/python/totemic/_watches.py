@@ -9,11 +9,13 @@ import math
 import time
 from collections import deque
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Generic, Optional, TypeVar
 
-from ._base import OVERDUE, PAUSE, now
+from ._attachment import Attachment
+from ._base import OVERDUE, PAUSE, Json, now
 from ._errors import PASSING, NotDoneError, checked
 from ._session import Place
+from ._states import State
 from ._values import Entry, entry_of, from_wire
 
 if TYPE_CHECKING:
@@ -21,34 +23,31 @@ if TYPE_CHECKING:
 
 NO_VERSION = "0" * 32
 
+_News = TypeVar("_News")
+_Self = TypeVar("_Self")
 
-class Watch:
-    """Yields (key, entry) for each present entry, and then for each change. The entry of a removal is None.
 
-    Of several quick changes to one key, it may show only the last. It outlasts moves and outages. Only one thread may
-    read it, but any may close it.
-    """
+class Follower(Generic[_News]):
+    """Reads a state again whenever a heartbeat says that it has changed, or the session has moved."""
 
-    def __init__(self, watched: Map, prefix: str | None) -> None:
-        self._map = watched
-        self._prefix = prefix
-        self._attachment = watched._attachment
+    def __init__(self, followed: State, call: str, fields: Json) -> None:
+        self._attachment: Attachment = followed._attachment
         self._number = next(self._attachment.numbers)
+        self._call = call
+        self._fields = fields
         self._place: Place | None = None
         self._is_stale: bool = True
-        self._version = NO_VERSION
-        # By the JSON of each key, because Python takes 1 and True for the same.
-        self._versions: dict[str, str] = {}
-        self._news: deque[tuple[Any, Entry | None]] = deque()
+        self._news: deque[_News] = deque()
         with self._attachment.changed:
             self._attachment.watches[self._number] = self
 
-    def poll(self, timeout: float) -> tuple[Any, Entry | None] | None:
-        """The next change, or None if none comes within so many seconds, or the watch is closed."""
+    def poll(self, timeout: float) -> _News | None:
+        """The next item, or None if none comes within so many seconds, or this is closed."""
         self._attachment.check_process()
         deadline = now() + timeout
         while not self._news and self._await_news(deadline):
             try:
+                self._register()
                 self._refresh()
             except NotDoneError as failure:
                 self._is_stale = True
@@ -69,10 +68,10 @@ class Watch:
         if place is not None and place is self._place:
             place.post("unwatch", {"session": place.id, "id": self._number}, OVERDUE)
 
-    def __iter__(self) -> Iterator[tuple[Any, Entry | None]]:
+    def __iter__(self) -> Iterator[_News]:
         return iter(lambda: self.poll(math.inf), None)
 
-    def __enter__(self) -> Watch:
+    def __enter__(self: _Self) -> _Self:
         return self
 
     def __exit__(self, *error: object) -> None:
@@ -84,7 +83,7 @@ class Watch:
     def _await_news(self, deadline: float) -> bool:
         with self._attachment.changed:
             while not self._is_closed():
-                place = self._attachment.place
+                place = self._attachment.serving_place()
                 if place is not None and (self._is_stale or place is not self._place):
                     self._is_stale = False
                     return True
@@ -93,14 +92,36 @@ class Watch:
                 self._attachment.changed.wait(min(deadline - now(), OVERDUE))
         return False
 
-    def _refresh(self) -> None:
+    def _register(self) -> None:
         place = self._attachment.place
         if place is not None and place is not self._place:
-            key = {"base64": ""} if self._prefix is None else self._prefix
-            wish = {"session": place.id, "id": self._number, "map": self._map.name, "key": key, "prefix": True}
-            if checked(place.post("watch", wish))["answer"] != "done":
+            wish = {**self._fields, "session": place.id, "id": self._number}
+            if checked(place.post(self._call, wish))["answer"] != "done":
                 raise self._attachment.failure(None)
             self._place = place
+
+    def _refresh(self) -> None:
+        """Adds what has happened since the last call to the news."""
+        raise NotImplementedError
+
+
+class Watch(Follower[tuple[Any, Optional[Entry]]]):
+    """Yields (key, entry) for each present entry, and then for each change. The entry of a removal is None.
+
+    Of several quick changes to one key, it may show only the last. It outlasts moves and outages. Only one thread may
+    read it, but any may close it.
+    """
+
+    def __init__(self, watched: Map, prefix: str | None) -> None:
+        self._map = watched
+        self._prefix = prefix
+        self._version = NO_VERSION
+        # By the JSON of each key, because Python takes 1 and True for the same.
+        self._versions: dict[str, str] = {}
+        key = {"base64": ""} if prefix is None else prefix
+        super().__init__(watched, "watch", {"map": watched.name, "key": key, "prefix": True})
+
+    def _refresh(self) -> None:
         found = self._map._scan(self._prefix, self._version)
         written = {json.dumps(each["key"]): each for each in found["entries"]}
         removed = self._versions.keys() - written if found["whole"] else map(json.dumps, found.get("removed", []))

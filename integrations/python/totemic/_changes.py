@@ -1,0 +1,56 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""The changes of which one write to a map consists."""
+
+from __future__ import annotations
+
+import math
+from dataclasses import dataclass, field
+
+from ._base import Json
+from ._values import Entry, to_wire
+
+
+def _lifetime(ttl: float | None) -> Json:
+    return {} if ttl is None else {"ttlSeconds": math.ceil(ttl)}
+
+
+@dataclass(frozen=True)
+class Change:
+    """One part of `Map.write`. Make it with `put`, `remove`, `touch` or `check`."""
+
+    key: object
+    _fields: Json = field(hash=False)
+
+    @staticmethod
+    def put(
+        key: object, value: object, *, ttl: float | None = None, ephemeral: bool = False, keep_ttl: bool = False
+    ) -> Change:
+        """With `keep_ttl`, an entry that exists keeps its lifetime, and `ttl` counts only for a new one."""
+        action = {"action": "PUT_KEEPING_LIFETIME"} if keep_ttl else {}
+        return Change(key, {"value": to_wire(value), "ephemeral": ephemeral, **action, **_lifetime(ttl)})
+
+    @staticmethod
+    def remove(key: object) -> Change:
+        return Change(key, {"action": "REMOVE"})
+
+    @staticmethod
+    def touch(key: object, ttl: float | None) -> Change:
+        """Sets only the lifetime. With None, the entry stays until it is removed."""
+        return Change(key, {"action": "TOUCH", **_lifetime(ttl)})
+
+    @staticmethod
+    def check(key: object, expected: Entry | None) -> Change:
+        """Changes nothing, but makes the other changes depend on this entry."""
+        return Change(key, {"action": "CHECK"}).expecting(expected)
+
+    def expecting(self, expected: Entry | None) -> Change:
+        """The same change, on condition that the entry is still `expected`. None expects no entry."""
+        return self._with({"ifExists": False} if expected is None else {"ifVersion": expected.version})
+
+    def _with(self, condition: Json) -> Change:
+        fields = {name: each for name, each in self._fields.items() if name not in ("ifExists", "ifVersion")}
+        return Change(self.key, {**fields, **condition})
+
+    def _to_wire(self) -> Json:
+        return {"key": to_wire(self.key), **self._fields}

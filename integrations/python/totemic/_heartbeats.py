@@ -1,0 +1,166 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Renews the leases of a session on one node, and says when that node is in trouble."""
+
+from __future__ import annotations
+
+import math
+import random
+import time
+from typing import TYPE_CHECKING
+
+from ._base import LOG, OVERDUE, PAUSE, Json, now, start_thread
+from ._errors import reason_of
+from ._session import MANY_CONSUMERS_VERSION, Place
+
+if TYPE_CHECKING:
+    from ._attachment import Attachment
+
+_WAIT = 0.5
+_CONSUMERS_MAX = 256
+_CONSUMERS_OF_OLDER_NODES_MAX = 32
+_SILENCES_APART = 15.0
+_RING_CHANGE = 1.0
+
+
+class Patience:
+    """How late an answer may be before the client looks for another node."""
+
+    def __init__(self, session_timeout: float) -> None:
+        self._session_timeout = session_timeout
+        self._round_trip = 0.0
+        self._silences = 0
+        self._silent_at = -math.inf
+
+    def on_round_trip(self, took: float) -> None:
+        self._round_trip = max(self._round_trip / 2, took)
+
+    def on_silence(self) -> None:
+        self._silences = self._recent_silences() + 1
+        self._silent_at = now()
+
+    def _recent_silences(self) -> int:
+        return self._silences if now() - self._silent_at < _SILENCES_APART else 0
+
+    def with_answer(self) -> float:
+        """If one node after another is late, all are probably overloaded, and each move would add to that."""
+        of_nodes = min(self._session_timeout / 3, max(0, self._recent_silences() - 1) * OVERDUE)
+        return of_nodes + min(max(OVERDUE, 2 * self._round_trip), 2 * OVERDUE)
+
+    def with_ring(self) -> float:
+        """A change of the ring stops all nodes for a moment, so a search would only cost them handshakes."""
+        return min(_RING_CHANGE, self._session_timeout / 10) * random.uniform(1, 1.5)
+
+
+class Heartbeats:
+    """Runs on a thread of its own until the client leaves the place, also while it looks for another one.
+
+    answer                              heartbeats    the client looks for another node
+    the node serves                     go on         no
+    none yet                            wait for it   when the patience is over
+    the node has no quorum              go on         after about a second
+    the node is draining                go on         at once
+    a failure                           go on         at once
+    a failure behind a balancer         end           at once
+    leaving, a state or session lost    end           at once
+    """
+
+    def __init__(self, attachment: Attachment, place: Place) -> None:
+        self._attachment = attachment
+        self._place = place
+        self._is_releasing = False
+        self._is_lease_due = True
+        start_thread("heartbeats", self._run)
+
+    def _run(self) -> None:
+        attachment, place = self._attachment, self._place
+        try:
+            while attachment.place is place and not (place.must_leave or attachment.is_closed):
+                time.sleep(self._beat())
+        except Exception:
+            LOG.exception("The client gives up its session")
+            with attachment.changed:
+                place.ended_because = "the client has failed"
+                attachment.changed.notify_all()
+
+    def _beat(self) -> float:
+        """Returns the pause before the next heartbeat."""
+        attachment, place = self._attachment, self._place
+        wait = 0 if self._is_lease_due else _WAIT
+        most = _CONSUMERS_MAX if place.version >= MANY_CONSUMERS_VERSION else _CONSUMERS_OF_OLDER_NODES_MAX
+        with attachment.changed:
+            # One too many is listed until the node has refused it.
+            consumers = list(place.session.consumers)[:most]
+            sent = now()
+            place.answer_due = sent + wait + attachment.patience.with_answer()
+        fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
+        # Giving a heartbeat up would close its connection, and a node that is late has no time for another handshake.
+        answer = place.post("heartbeat", fields, attachment.timeout)
+        with attachment.changed:
+            if attachment.place is not place:
+                return 0
+            self._is_lease_due = now() >= place.answer_due or answer["answer"] != "status"
+            place.answer_due = now() + OVERDUE
+            place.has_failed = answer.get("reason") == "UNKNOWN"
+            attachment.changed.notify_all()
+            if answer["answer"] != "status":
+                self._on_failure(answer)
+                return 2 * PAUSE
+            attachment.patience.on_round_trip(now() - sent - wait)
+            was_serving = place.is_serving
+            self._judge(answer, sent)
+            self._on_status(answer, sent)
+            # A node of any build may answer at once while it does not serve.
+            return 0 if place.is_serving or was_serving else max(0, sent + PAUSE - now())
+
+    def _on_failure(self, answer: Json) -> None:
+        place = self._place
+        self._attachment.obstacles[place.server.url] = reason_of(answer)
+        place.is_serving, place.search_due = False, now()
+        # A balancer would pass one new connection after another to the other nodes. A search asks this node too.
+        place.must_leave = answer["answer"] == "session-ended" or place.server.connections.may_be_balanced()
+        if answer["answer"] == "session-ended":
+            place.ended_because = answer.get("explanation")
+
+    def _judge(self, status: Json, sent: float) -> None:
+        attachment, place = self._attachment, self._place
+        has_left = status["leaving"] and not status.get("draining")
+        place.is_serving = status["serving"] and not has_left
+        place.must_leave = has_left or bool(status.get("lost"))
+        place.unserved = {state: place.unserved.get(state, sent) for state in status.get("unserved", [])}
+        if place.is_serving:
+            place.session.contact = sent
+        if status["leaving"]:
+            attachment.obstacles[place.server.url] = f"node {place.node} is leaving"
+            place.search_due = now()
+        elif not status["serving"]:
+            attachment.obstacles[place.server.url] = f"node {place.node} has no quorum"
+            place.search_due = min(place.search_due, now() + attachment.patience.with_ring())
+        else:
+            attachment.obstacles.clear()
+            place.search_due = math.inf
+
+    def _on_status(self, status: Json, sent: float) -> None:
+        place, session = self._place, self._place.session
+        for each in status["locks"]:
+            if each["id"] in session.locks:
+                session.locks[each["id"]]._on_answer(each, sent)
+        unwanted = [each["id"] for each in status["locks"] if each["id"] not in session.locks]
+        if unwanted and not self._is_releasing:
+            self._is_releasing = True
+            start_thread("release", lambda: self._release(unwanted))
+        changed = {each["id"] for each in status["changes"]}
+        for number, watch in self._attachment.watches.items():
+            watch._is_stale |= number in changed or status["number"] != place.last_status + 1
+        for number, enrolment in session.consumers.items():
+            enrolment.is_due |= number in status.get("consumers", [])
+        place.last_status = status["number"]
+        session.lose(status.get("lost", []))
+
+    def _release(self, numbers: list[int]) -> None:
+        """A release may have been lost, or have been overtaken by its own request."""
+        try:
+            for number in numbers:
+                self._place.post("release", {"session": self._place.id, "id": number})
+        finally:
+            self._is_releasing = False

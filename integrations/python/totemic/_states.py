@@ -1,0 +1,148 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""What maps, queues and topics have in common. Each write is made once."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ._attachment import Attachment
+from ._base import OVERDUE, Json, now
+from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of, refusal
+from ._writes import Request, Write
+
+if TYPE_CHECKING:
+    from ._client import Client
+
+
+class State:
+    def __init__(self, client: Client, kind: str, name: str) -> None:
+        self.name = name
+        self._client = client
+        self._attachment: Attachment = client._attachment
+        self._kind = kind
+        self._path: str = f"{kind}/{name}"
+        self._existed_in: int | None = None
+
+    def _may_create(self) -> bool:
+        """A state that was destroyed in this cluster must not come back by the next call of each client."""
+        return self._existed_in != self._attachment.cluster_changes
+
+    def _on_exists(self) -> None:
+        self._existed_in = self._attachment.cluster_changes
+
+    def set_limit(self, size: int) -> None:
+        """Sets how many bytes this may hold, for all its users. 0 brings the default back."""
+        self._set_limits({"bytes": size})
+
+    def limit(self) -> int:
+        """What `set_limit` has stored, as this client's node knows it; 0 for the default."""
+        return int(self._attachment.ask("get-limits", {"state": self._path}, self._deadline())["bytes"])
+
+    def destroy(self) -> None:
+        """Erases this on all nodes, which must all be up. A new object from the client creates it again."""
+        attachment, why = self._attachment, None
+        for place in attachment.places(self._deadline()):
+            answer = place.post("destroy" if self._kind == "map" else "destroy-" + self._kind, {self._kind: self.name})
+            if answer.get("reason") == "UNKNOWN":
+                raise UnknownOutcomeError(f"{self._path} may or may not have been destroyed: {reason_of(answer)}")
+            if not is_passing(answer):
+                checked(answer)
+                self._on_exists()
+                with attachment.changed:
+                    # The next write must not rely on an attachment that has ended with the state.
+                    attachment.changed.wait_for(lambda: self._path not in place.session.states, 2 * OVERDUE)  # noqa: B023
+                return
+            why = reason_of(answer)
+        raise attachment.failure(why)
+
+    def _set_limits(self, limits: Json) -> None:
+        self._attachment.ask(
+            "set-limits", {"state": self._path, "create": self._may_create(), **limits}, self._deadline()
+        )
+        self._on_exists()
+
+    def _deadline(self) -> float:
+        return now() + self._client._timeout
+
+    def _read(self, name: str, fields: Json) -> Json:
+        answer = self._attachment.ask(
+            name, {self._kind: self.name, "create": self._may_create(), **fields}, self._deadline()
+        )
+        self._on_exists()
+        return answer
+
+    def _settle(self, astray: Write, write: Write) -> None:
+        """Makes a write after which one with an unknown outcome can no longer be made.
+
+        Any later number shuts the earlier ones out, so a call that changes nothing will do.
+        """
+        raise NotImplementedError
+
+    def _write(self, name: str, fields: Json) -> Json:
+        client = self._client
+        self._attachment.check_process()
+        write = Write(self, self._deadline())
+        try:
+            # No release may come between the look at the locks and the note of the write.
+            with self._attachment.changed:
+                write.terms, write.locks = list(client._held), client._locks_of_thread()
+                client._writes.begin(write)
+            return self._make(write, name, fields)
+        finally:
+            client._writes.end(write)
+
+    def _make(self, write: Write, name: str, fields: Json) -> Json:
+        """Makes a write once. A request lets the state forget all earlier answers, so only one may be under way."""
+        write.check_locks()
+        turn = self._client._turn_of(self._path)
+        if not turn.guard.acquire(timeout=max(0, write.deadline - now())):
+            raise NotDoneError(f"an earlier write to {self._path} has not ended")
+        is_nested = turn.is_taken
+        try:
+            if is_nested:
+                raise NotDoneError(f"a signal handler must not write to {self._path} within another write", "REFUSED")
+            turn.is_taken = True
+            while (answer := self._try_to_write(write, name, {self._kind: self.name, **fields})) is None:
+                pass
+            self._client._writes.on_answered(write)
+            return answer
+        finally:
+            turn.is_taken = is_nested
+            turn.guard.release()
+
+    def _try_to_write(self, write: Write, name: str, fields: Json) -> Json | None:
+        """None if the state has lost the session, and the write was certainly not made."""
+        if write.repeats is None:
+            session, attached = self._attachment.attach(self._path, self._may_create(), write.deadline)
+            self._on_exists()
+            request = write.request = Request(name, fields, session, attached, next(self._attachment.numbers))
+        elif write.repeats.request and write.repeats.is_astray and self._is_attached(write.repeats.request):
+            request = write.repeats.request
+        else:
+            return {"answer": "done"}
+        answer = refusal("NOT_READY", "")
+        may_be_made = False
+        for place in self._attachment.places(write.deadline, request.session):
+            if not self._is_attached(request) or any(lock._is_lost for lock in write.locks):
+                break
+            once = {"number": request.number, "underLock": bool(write.locks)}
+            # This is set first, because a signal may end the call while it waits for the answer.
+            write.is_astray = True
+            answer = place.post(name, {**fields, "session": place.id, "once": once})
+            if answer["answer"] not in ("not-done", "session-ended"):
+                return answer
+            write.is_astray = may_be_made = may_be_made or answer.get("reason") == "UNKNOWN"
+            if not is_passing(answer):
+                break
+        if may_be_made:
+            raise UnknownOutcomeError(f"the write to {self._path} may or may not have been made: {reason_of(answer)}")
+        if not is_passing(answer):
+            checked(answer)
+        write.check_locks()
+        if self._is_attached(request) or now() >= write.deadline:
+            raise self._attachment.failure(reason_of(answer))
+        return None
+
+    def _is_attached(self, request: Request) -> bool:
+        return request.session.states.get(self._path) is request.attached

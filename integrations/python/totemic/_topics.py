@@ -1,0 +1,73 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Topics of events."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from ._base import Json
+from ._states import State
+from ._values import from_wire, to_wire
+from ._watches import Follower
+from ._writes import Write
+
+
+@dataclass(frozen=True)
+class Event:
+    """An event, and its place. With `is_after_gap`, events before it were no longer retained when they were read."""
+
+    key: str
+    value: Any
+    place: str
+    is_after_gap: bool = False
+
+
+class Topic(State):
+    """A log of events, which all subscribers see in the same order."""
+
+    def publish(self, value: object, *, key: str = "") -> str:
+        """Returns the place of the event."""
+        return str(self._write("publish", {"key": key, "value": to_wire(value)})["place"])
+
+    def last_place(self) -> str:
+        """A place after all events that have been published."""
+        return str(self._read("last-place", {})["place"])
+
+    def subscribe(self, *, after: str | None = None, from_oldest: bool = False, prefix: str = "") -> Subscription:
+        """Follows the events whose keys have this prefix: from now on, after a place, or from the oldest retained."""
+        if after is not None and from_oldest:
+            raise ValueError("give either after or from_oldest")
+        return Subscription(self, None if from_oldest else after or self.last_place(), prefix)
+
+    def set_limit(self, size: int, *, events: int = 0, seconds: int = 0) -> None:
+        """Sets how many bytes and events the topic retains, and for how long. Each is the default if it is 0."""
+        self._set_limits({"bytes": size, "events": events, "ageSeconds": seconds})
+
+    def _settle(self, astray: Write, write: Write) -> None:
+        """Each write to a topic adds an event. So the same one is sent again, and is then made once."""
+        if astray.request:
+            write.repeats = astray
+            self._make(write, astray.request.name, astray.request.fields)
+
+
+class Subscription(Follower[Event]):
+    """Yields each event once, and in order. Only one thread may read it, but any may close it."""
+
+    def __init__(self, topic: Topic, after: str | None, prefix: str) -> None:
+        self._topic = topic
+        self._next: Json = {"prefix": prefix} if after is None else {"prefix": prefix, "after": after}
+        self._has_missed = False
+        super().__init__(topic, "watch-topic", {"topic": topic.name})
+
+    def _refresh(self) -> None:
+        """Reads one page, so that a long topic does not have to fit into memory."""
+        page = self._topic._read("read-events", self._next)
+        self._next["after"] = page["next"]
+        self._has_missed |= "missedBefore" in page
+        for each in page["events"]:
+            self._news.append(Event(each["key"], from_wire(each["value"]), each["place"], self._has_missed))
+            self._has_missed = False
+        with self._attachment.changed:
+            self._is_stale |= page["more"]

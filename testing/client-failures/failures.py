@@ -1,0 +1,224 @@
+# Copyright 2026 the Totemic authors.
+# SPDX-License-Identifier: Apache-2.0
+"""Takes crowds of clients through the failures of docs/reference/client-protocol.md, and checks its rules.
+
+A client in any language takes part through a driver. That is a command which gets the arguments NAME SERVERS COUNT
+TIMEOUT, and the variables TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE. It starts COUNT clients at once, whose calls are
+tried for TIMEOUT seconds. Client N takes the lock "NAME N". Every two seconds it then replaces the entry of that key in
+the map "counts", on condition of the version that it has last written.
+
+For each line of its input, the driver prints four numbers: the clients that have a lease now, those that have lacked
+one since the last line, those that have written since then, and the calls that have failed. It describes each failure
+on standard error, and ends with its input.
+"""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import os
+import select
+import shlex
+import signal
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Callable
+
+from keepers import BALANCED, DIRECT, NODES, FailedError, Keepers, wait_until
+
+HERE = Path(__file__).resolve().parent
+ROOT = HERE.parent.parent
+
+
+@dataclass
+class Report:
+    held: int = 0
+    suspended: int = 0
+    written: int = 0
+    failed: int = 0
+
+
+class Crowd:
+    """The clients of one driver."""
+
+    def __init__(self, suite: Suite, language: str, name: str, servers: str, count: int, timeout: int = 90) -> None:
+        self.name = f"{language} {name}"
+        self.count = count
+        self.log = suite.work / f"{language}-{name}.log"
+        files = {"TOTEMIC_TOKEN_FILE": "token", "TOTEMIC_CA_FILE": "ca.crt"}
+        environment = {**os.environ, **{key: f"{suite.keepers.clients}/{file}" for key, file in files.items()}}
+        command = [*suite.drivers[language], f"{language}-{name}", servers, str(count), str(timeout)]
+        with open(self.log, "wb") as log:
+            self._process = subprocess.Popen(
+                command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, bufsize=0
+            )
+        suite.cleanup.callback(self.close)
+
+    def report(self) -> Report:
+        assert self._process.stdin and self._process.stdout
+        self._process.stdin.write(b"\n")
+        line = self._process.stdout.readline() if select.select([self._process.stdout], [], [], 90)[0] else b""
+        if not line:
+            raise FailedError(f"the driver of {self.name} does not answer")
+        return Report(*map(int, line.split()))
+
+    def close(self) -> None:
+        assert self._process.stdin
+        self._process.stdin.close()
+        try:
+            self._process.wait(30)
+        finally:
+            self._process.kill()
+
+
+class Suite:
+    def __init__(self, drivers: dict[str, list[str]], work: Path, cleanup: contextlib.ExitStack) -> None:
+        self.drivers = drivers
+        self.work = work
+        self.cleanup = cleanup
+        self.keepers = Keepers(ROOT, work)
+        self.crowds: list[Crowd] = []
+        cleanup.callback(self.keepers.close)
+
+    def check(self, failure: str) -> None:
+        """All clients have their locks again, and write. None of their calls has failed."""
+        suspended = {crowd: crowd.report().suspended for crowd in self.crowds}
+        deadline = time.monotonic() + 40
+        awaited = self.crowds
+        while awaited:
+            time.sleep(3)
+            reports = {crowd: crowd.report() for crowd in awaited}
+            awaited = [each for each, last in reports.items() if min(last.held, last.written) < each.count]
+            for crowd, last in reports.items():
+                suspended[crowd] = max(suspended[crowd], last.suspended)
+                if last.failed or (crowd in awaited and time.monotonic() > deadline):
+                    raise FailedError(f"{failure}: of {crowd.count} clients of {crowd.name}: {last}")
+        figures = ", ".join(f"{crowd.name} {count} of {crowd.count}" for crowd, count in suspended.items())
+        print(f"{failure}: no lock lost, and no call failed. Without a lease for a moment: {figures}", flush=True)
+
+    @contextlib.contextmanager
+    def name_servers_down(self, count: int) -> Iterator[None]:
+        for server in self.keepers.name_servers[:count]:
+            server.is_down = True
+        yield
+        for server in self.keepers.name_servers:
+            server.is_down = False
+
+    def crowd(self, direct: int, balanced: int) -> None:
+        for language in self.drivers:
+            self.crowds.append(Crowd(self, language, "direct", DIRECT, direct))
+            if balanced:
+                self.crowds.append(Crowd(self, language, "balanced", BALANCED, balanced))
+        wait_until("all clients hold", lambda: all(each.report().held == each.count for each in self.crowds), 200)
+        self.check("all start at once")
+
+    def stall(self) -> None:
+        before = self.keepers.handshakes()
+        with self.keepers.stalled():
+            time.sleep(2)
+        time.sleep(6)
+        self.check("a stall of 2 s")
+        handshakes, clients = self.keepers.handshakes() - before, sum(each.count for each in self.crowds)
+        print(f"    {handshakes} handshakes for {clients} clients")
+        if handshakes > 3 * clients:
+            raise FailedError("the stall has cost more than three handshakes for each client")
+
+    def overload(self) -> None:
+        for _ in range(20):
+            with self.keepers.frozen(*NODES):
+                time.sleep(0.25)
+            time.sleep(0.25)
+        self.check("keepers that run half of the time")
+
+    def freeze(self) -> None:
+        with self.keepers.frozen(self.keepers.busiest()):
+            time.sleep(12)
+            self.check("a frozen keeper")
+        self.keepers.await_ready()
+        self.check("its return")
+
+    def slow_names(self) -> None:
+        with self.name_servers_down(1):
+            newcomers = [Crowd(self, language, "late", DIRECT, 1, timeout=30) for language in self.drivers]
+            self.keepers.restart_balancer()
+            wait_until("new clients hold", lambda: all(each.report().held for each in newcomers), 30)
+            for each in newcomers:
+                each.close()
+            self.check("a balancer that restarts while each look-up takes 5 s")
+
+    def rolling_restart(self) -> None:
+        with self.name_servers_down(2):
+            newcomers = [Crowd(self, language, "nameless", DIRECT, 1, timeout=15) for language in self.drivers]
+            for node in NODES:
+                self.keepers.stop_keeper(node, signal.SIGTERM)
+                self.keepers.start_keeper(node)
+                self.keepers.await_ready()
+            self.check("a rolling restart while no name server answers")
+            for each in newcomers:
+                if not each.report().failed or "name cannot be resolved" not in each.log.read_text():
+                    raise FailedError(f"{each.name} does not say that the look-up fails")
+                each.close()
+
+    def kill(self) -> None:
+        node = self.keepers.busiest()
+        self.keepers.stop_keeper(node, signal.SIGKILL)
+        time.sleep(6)
+        self.check("a killed keeper")
+        self.keepers.start_keeper(node)
+        self.keepers.await_ready()
+
+
+FAILURES: dict[str, Callable[[Suite], None]] = {
+    "stall": Suite.stall,
+    "overload": Suite.overload,
+    "slow-names": Suite.slow_names,
+    "rolling-restart": Suite.rolling_restart,
+    "freeze": Suite.freeze,
+    "kill": Suite.kill,
+}
+
+
+def own_driver(language: str, work: Path) -> list[str]:
+    if language == "python":
+        return ["env", f"PYTHONPATH={ROOT}/integrations/python", sys.executable, "-B", f"{HERE}/python_driver.py"]
+    path = f"{work}:{ROOT}/daemon/target/lib/*"
+    quick = "-XX:TieredStopAtLevel=1"
+    subprocess.run(["javac", "-J" + quick, "-proc:none", "-cp", path, "-d", work, HERE / "JavaDriver.java"], check=True)
+    # Otherwise the JDK's own cache would hide the name servers for half a minute.
+    return ["java", quick, "-XX:+UseSerialGC", "-Dsun.net.inetaddr.ttl=1", "-cp", path, "JavaDriver"]
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--language", action="append", choices=["java", "python"], help="both by default")
+    parser.add_argument("--driver", help="the command of a driver, in place of these")
+    parser.add_argument("--direct", type=int, default=45, help="clients of each driver that know the three keepers")
+    parser.add_argument("--balanced", type=int, default=10, help="clients of each driver that know only the balancer")
+    parser.add_argument("--only", action="append", choices=list(FAILURES), help="all by default")
+    options = parser.parse_args()
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as cleanup:
+        work = Path(folder)
+        languages = [] if options.driver else options.language or ["java", "python"]
+        drivers = {each: own_driver(each, work) for each in languages} or {"driver": shlex.split(options.driver)}
+        suite = Suite(drivers, work, cleanup)
+        try:
+            suite.keepers.start()
+            suite.crowd(options.direct, options.balanced)
+            for name in options.only or FAILURES:
+                FAILURES[name](suite)
+        except FailedError as failure:
+            for log in sorted(work.glob("*.log")):
+                print(f"--- {log.name}", *log.read_text().splitlines()[-25:], sep="\n")
+            print("FAILED:", failure)
+            return 1
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
