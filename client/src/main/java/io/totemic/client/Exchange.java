@@ -27,8 +27,14 @@ final class Exchange {
             final Duration timeout,
             final Consumer<Response> onResponse) {
         this.onResponse = onResponse;
-        cancelTimer = loop.after(timeout, () -> giveUp("there was no answer within " + timeout.toMillis() + " ms"));
+        cancelTimer = loop.after(timeout, () -> giveUp(silenceOf(line, timeout)));
         abort = line.send(calls, response -> loop.run(() -> end(response)));
+    }
+
+    private static String silenceOf(final Transport.Line line, final Duration timeout) {
+        return line.isUnresolved()
+                ? "its name cannot be resolved: the name server has not answered yet"
+                : "there was no answer within " + timeout.toMillis() + " ms";
     }
 
     boolean isOver() {

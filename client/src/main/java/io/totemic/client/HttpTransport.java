@@ -210,6 +210,11 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         @Override
+        public boolean isUnresolved() {
+            return server.addresses.known().isEmpty();
+        }
+
+        @Override
         public void abandon() {
             isAbandoned = true;
             lines.remove(this);

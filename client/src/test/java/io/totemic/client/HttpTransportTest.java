@@ -7,6 +7,7 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.client.wire.Answer;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +149,21 @@ final class HttpTransportTest {
 
         try (TotemicClient client = TotemicClient.over(transport)) {
             assertThatNoException().isThrownBy(client::awaitSession);
+        }
+    }
+
+    @Test
+    @Tag("full")
+    void shouldBlameANameServerThatHangs() {
+        names = host -> {
+            nameServerIsBack.join();
+            throw new UnknownHostException(host);
+        };
+        line();
+
+        final SessionWish wish = new SessionWish("client", Duration.ofSeconds(10));
+        try (TotemicClient client = new TotemicClient(transport, wish, Duration.ofSeconds(5), true, NamePrefix.NONE)) {
+            assertThatThrownBy(client::awaitSession).hasMessageContaining("the name server has not answered yet");
         }
     }
 

@@ -56,6 +56,11 @@ public interface Transport {
             return false;
         }
 
+        /** Whether no address of the server is known yet. */
+        default boolean isUnresolved() {
+            return false;
+        }
+
         /** No more batches follow, except for a last word. */
         default void abandon() {}
     }
