@@ -72,10 +72,13 @@ class MapTest(KeeperTest):
 class LockTest(KeeperTest):
     def test_a_downgraded_lock_admits_readers_and_outlasts_a_move(self) -> None:
         with self.client.lock(self.name) as lock:
+            token = lock.token
             lock.downgrade()
+            self.assertGreater(lock.token, token)
             self.other.lock(self.name, shared=True, timeout=5).release()
             self.move()
-            self.until(lambda: lock.remaining > 0)
+            lease_end = time.monotonic() + lock.remaining
+            self.until(lambda: time.monotonic() + lock.remaining > lease_end + 0.5)
             self.assertRaises(totemic.BusyError, self.other.lock, self.name, timeout=0)
             self.other.lock(self.name, shared=True, timeout=5).release()
 

@@ -34,6 +34,7 @@ class Lock:
         self._until = -math.inf
         self._is_lost: bool = False
         self._is_released = False
+        self._is_downgraded = False
         self._refusal: Json | None = None
 
     @property
@@ -53,7 +54,7 @@ class Lock:
             raise LockLostError(f"the lease of {self.name!r} has ended, so another client may hold it")
 
     def downgrade(self) -> None:
-        """Turns this into a shared lock, after the writes that any thread has called while it was held."""
+        """Turns this into a shared lock with a new token, after the writes that any thread has called under it."""
         self.check()
         client = self._client
         if not client._writes.await_term(self):
@@ -61,7 +62,11 @@ class Lock:
                 f"{self.name!r} stays exclusive, because a write with an unknown outcome may still be made"
             )
         # A move still names the request as it was made, or the next node would take it for another one.
-        client._attachment.ask("downgrade", {"id": self._number}, now() + client._timeout, self._session)
+        self._is_downgraded = True
+        answer = client._attachment.ask("downgrade", {"id": self._number}, now() + client._timeout, self._session)
+        with client._attachment.changed:
+            # The lease comes with the next heartbeat, since the client may have left the node of this answer.
+            self.token = max(self.token, answer.get("token") or "")
 
     def release(self) -> None:
         """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first."""
@@ -114,8 +119,8 @@ class Lock:
         return request
 
     def _on_answer(self, answer: Json, sent: float) -> None:
-        if answer["state"] == "GRANTED" and self.token in ("", answer["token"]):
-            self.token = answer["token"]
+        if answer["state"] == "GRANTED" and (self._is_downgraded or self.token in ("", answer["token"])):
+            self.token = max(self.token, answer["token"])
             if answer["leaseMs"] > 0:
                 self._until = max(self._until, sent + answer["leaseMs"] / 1000)
         elif answer["state"] != "WAITING":
