@@ -25,6 +25,8 @@ if TYPE_CHECKING:
 
 _BACKOFF_MAX = 6
 _ADMITTED_WITHIN = 4.0
+# TCP sends a lost packet again after 0.2 s and after 0.6 s.
+_REPEATED_FOR = 0.75
 
 
 class Attachment:
@@ -42,7 +44,10 @@ class Attachment:
     """
 
     def __init__(self, servers: list[Server], name: str, timeout: float) -> None:
-        self.changed = threading.Condition()
+        guard = threading.RLock()
+        self.changed = threading.Condition(guard)
+        # Wakes only the thread of this object, which the usual heartbeat does not concern.
+        self.troubled = threading.Condition(guard)
         self.place: Place | None = None
         self.session: Session | None = None
         self.watches: dict[int, Follower[Any]] = {}
@@ -165,36 +170,51 @@ class Attachment:
                 if place and place.must_leave:
                     self._leave(None)
                     # A node that takes the session and fails its first heartbeat must not be asked without a pause.
-                    self.changed.wait(0 if place.last_status else PAUSE)
+                    self.troubled.wait(0 if place.last_status else PAUSE)
                     continue
-                if place and now() < (due := min(place.answer_due, place.search_due)):
+                if place and now() < (due := self._search_due(place)):
                     search = None
-                    if not (place.is_serving and scout.is_due(place)):
-                        self.changed.wait(min(due, deadline) - now())
+                    if not (place.is_well() and scout.is_due(place)):
+                        self.troubled.wait(min(due, deadline) - now())
                         continue
                 elif search is None:
-                    search = self._begin_search()
+                    search = Search(self._servers, self._last, self.obstacles)
                     scout.on_trouble()
                 elif now() < search.next_due:
-                    self.changed.wait(min(search.next_due, deadline) - now())
+                    self.troubled.wait(min(search.next_due, deadline) - now())
                     continue
-            found = self._ask(search, states, deadline) if search else place and scout.look(place, states)
+            found = self._ask(search, session, states) if search else place and scout.look(place, states)
             if found and (ended_because := self._move(session, found)):
                 return ended_because
         return "the client is closed"
 
-    def _begin_search(self) -> Search:
-        if self.place and now() >= self.place.answer_due:
+    def _search_due(self, place: Place) -> float:
+        """When to look again. A late heartbeat is first repeated, which costs a node far less than a move does."""
+        if now() < place.answer_due:
+            return min(place.answer_due, place.search_due)
+        if place.repeated < place.answer_due:
+            place.repeated = now()
             self.patience.on_silence()
-            self.obstacles[self.place.server.url] = f"{self.place.server.url}: it does not answer"
-        return Search(self._servers, self._last, self.obstacles)
+            self.obstacles[place.server.url] = f"{place.server.url}: it does not answer"
+            if place.server.connections.has_idle(place.node):
+                Heartbeats(self, place)
+                place.search_due = min(place.search_due, now() + _REPEATED_FOR)
+            else:
+                place.search_due = now()
+        return place.search_due
 
-    def _ask(self, search: Search, states: list[str], deadline: float) -> Found | None:
+    def _ask(self, search: Search, session: Session, states: list[str]) -> Found | None:
         """None also if the present node has recovered meanwhile, or if its heartbeats are about to find that."""
-        found = search.ask_next(states, deadline)
+        began = now()
+        found = search.ask_next(states, session.contact + self.timeout)
         with self.changed:
             place = self.place
-            if found and place and now() < place.answer_due and not place.must_leave:
+            if not found or not place:
+                return found
+            # If the other node was slow too, all are probably overloaded, and the present one gets as long again.
+            patience = min(now() - began, session.contact + self.timeout / 2 - now())
+            self.changed.wait_for(lambda: place is not None and now() < place.answer_due, patience)
+            if now() < place.answer_due and not place.must_leave:
                 return None if found.node == place.node or now() < place.search_due else found
             return found
 

@@ -167,6 +167,7 @@ class Client:
                 session.lose(states)
             is_closed, attachment.is_closed = attachment.is_closed, True
             attachment.changed.notify_all()
+            attachment.troubled.notify()
         # Closing passes the locks on at once. If a thread or a write may still use one, the session runs out instead.
         if session is not None and not is_closed and not is_in_use and is_settled:
             self._close_on_any_node(session, states, place)

@@ -101,6 +101,10 @@ class Connections:
         """Whether two connections may reach different nodes."""
         return self._hides_nodes or len(self._addresses.known) > 1
 
+    def has_idle(self, node: int) -> bool:
+        with self._changed:
+            return any(each.node == node for each in self._idle)
+
     def take(self, node: int, is_urgent: bool, deadline: float, is_hasty: bool) -> Connection:
         """A connection that may lead to this node, or to any if that is 0. Raises OSError if there is none in time.
 

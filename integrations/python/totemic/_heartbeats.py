@@ -57,7 +57,7 @@ class Heartbeats:
 
     answer                              heartbeats    the client looks for another node
     the node serves                     go on         no
-    none yet                            wait for it   when the patience is over
+    none within the patience            repeat it     soon after
     the node has no quorum              go on         after about a second
     the node is draining                go on         at once
     a failure                           go on         at once
@@ -70,18 +70,24 @@ class Heartbeats:
         self._place = place
         self._is_releasing = False
         self._is_lease_due = True
+        # A sender that repeats a late heartbeat leaves the place as it is until one of the two has an answer.
+        self._is_repeating = place.sender is not None
+        place.sender = place.sender or self
         start_thread("heartbeats", self._run)
 
     def _run(self) -> None:
         attachment, place = self._attachment, self._place
         try:
             while attachment.place is place and not (place.must_leave or attachment.is_closed):
-                time.sleep(self._beat())
+                pause = self._beat()
+                if place.sender is not self:
+                    return
+                time.sleep(pause)
         except Exception:
             LOG.exception("The client gives up its session")
             with attachment.changed:
                 place.ended_because = "the client has failed"
-                attachment.changed.notify_all()
+                attachment.troubled.notify()
 
     def _beat(self) -> float:
         """Returns the pause before the next heartbeat."""
@@ -92,13 +98,22 @@ class Heartbeats:
             # One too many is listed until the node has refused it.
             consumers = list(place.session.consumers)[:most]
             sent = now()
-            place.answer_due = sent + wait + attachment.patience.with_answer()
+            if not self._is_repeating:
+                place.answer_due = sent + wait + attachment.patience.with_answer()
+            answers = place.answers
         fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
         # Giving a heartbeat up would close its connection, and a node that is late has no time for another handshake.
         answer = place.post("heartbeat", fields, attachment.timeout)
         with attachment.changed:
-            if attachment.place is not place:
+            is_replaced = answer.get("code") == "HEARTBEAT_REPLACED"
+            if is_replaced and place.repeated >= sent and not self._is_repeating:
+                # Another heartbeat now would replace the repeated one in turn.
+                attachment.changed.wait_for(lambda: place.answers != answers, OVERDUE)
+            if attachment.place is not place or place.answers != answers:
                 return 0
+            if (self._is_repeating and answer["answer"] != "status") or is_replaced:
+                return 0
+            place.sender, place.answers, self._is_repeating = self, answers + 1, False
             self._is_lease_due = now() >= place.answer_due or answer["answer"] != "status"
             place.answer_due = now() + OVERDUE
             place.has_failed = answer.get("reason") == "UNKNOWN"
@@ -110,6 +125,8 @@ class Heartbeats:
             was_serving = place.is_serving
             self._judge(answer, sent)
             self._on_status(answer, sent)
+            if place.must_leave or place.search_due < math.inf:
+                attachment.troubled.notify()
             # A node of any build may answer at once while it does not serve.
             return 0 if place.is_serving or was_serving else max(0, sent + PAUSE - now())
 
@@ -121,6 +138,7 @@ class Heartbeats:
         place.must_leave = answer["answer"] == "session-ended" or place.server.connections.may_be_balanced()
         if answer["answer"] == "session-ended":
             place.ended_because = answer.get("explanation")
+        self._attachment.troubled.notify()
 
     def _judge(self, status: Json, sent: float) -> None:
         attachment, place = self._attachment, self._place

@@ -66,8 +66,14 @@ class Place:
     has_failed: bool = False
     # When the next answer to a heartbeat is late.
     answer_due: float = field(default_factory=lambda: now() + OVERDUE)
-    # When to look for another node although this one answers.
+    # When a late heartbeat was last repeated, or could not be.
+    repeated: float = -math.inf
+    # When to look for another node.
     search_due: float = math.inf
+    # Stands for the thread that sends the heartbeats.
+    sender: object = None
+    # How many heartbeats have counted.
+    answers: int = 0
     # Whether this node is of no more use, even while no other one is found.
     must_leave: bool = False
     # Why the session is over for good.
