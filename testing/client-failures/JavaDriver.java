@@ -30,9 +30,10 @@ public final class JavaDriver {
         final PrintStream reports = System.out;
         System.setOut(System.err);
         final Duration timeout = Duration.ofSeconds(Long.parseLong(arguments[3]));
+        final Duration pause = Duration.ofSeconds(Long.parseLong(arguments[4]));
         for (int number = 0; number < Integer.parseInt(arguments[2]); number++) {
             final String key = arguments[0] + " " + number;
-            new Thread(() -> serve(key, arguments[1], timeout)).start();
+            new Thread(() -> serve(key, arguments[1], timeout, pause)).start();
         }
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(JavaDriver::observe, 0, 200, TimeUnit.MILLISECONDS);
@@ -50,7 +51,7 @@ public final class JavaDriver {
         LOCKS.keySet().stream().filter(key -> !LOCKS.get(key).isHeld()).forEach(SUSPENDED::add);
     }
 
-    private static void serve(final String key, final String servers, final Duration timeout) {
+    private static void serve(final String key, final String servers, final Duration timeout, final Duration pause) {
         try {
             final TotemicClient client = TotemicClient.builder(servers.split(","))
                     .tokenFile(Path.of(System.getenv("TOTEMIC_TOKEN_FILE")))
@@ -64,8 +65,11 @@ public final class JavaDriver {
             Place version = counts.put(key, 1L).toCompletableFuture().join();
             while (true) {
                 WRITTEN.add(key);
-                Thread.sleep(2_000);
-                version = counts.replace(key, version, 1L).toCompletableFuture().join().orElseThrow();
+                Thread.sleep(pause.toMillis());
+                version = counts.replace(key, version, 1L)
+                        .toCompletableFuture()
+                        .join()
+                        .orElseThrow();
             }
         } catch (final RuntimeException | InterruptedException failure) {
             System.err.println(key + ": " + failure);

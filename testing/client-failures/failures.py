@@ -3,9 +3,9 @@
 """Takes crowds of clients through the failures of docs/reference/client-protocol.md, and checks its rules.
 
 A client in any language takes part through a driver. That is a command which gets the arguments NAME SERVERS COUNT
-TIMEOUT, and the variables TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE. It starts COUNT clients at once, whose calls are
-tried for TIMEOUT seconds. Client N takes the lock "NAME N". Every two seconds it then replaces the entry of that key in
-the map "counts", on condition of the version that it has last written.
+TIMEOUT PAUSE, and the variables TOTEMIC_TOKEN_FILE and TOTEMIC_CA_FILE. It starts COUNT clients at once, whose calls
+are tried for TIMEOUT seconds. Client N takes the lock "NAME N". Every PAUSE seconds it then replaces the entry of that
+key in the map "counts", on condition of the version that it has last written.
 
 For each line of its input, the driver prints four numbers: the clients that have a lease now, those that have lacked
 one since the last line, those that have written since then, and the calls that have failed. It describes each failure
@@ -33,6 +33,7 @@ from keepers import BALANCED, DIRECT, NODES, FailedError, Keepers, wait_until
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
+WRITES_PER_SECOND = 20
 
 
 @dataclass
@@ -49,10 +50,12 @@ class Crowd:
     def __init__(self, suite: Suite, language: str, name: str, servers: str, count: int, timeout: int = 90) -> None:
         self.name = f"{language} {name}"
         self.count = count
+        # All keepers and clients share the cores of one host, so a larger crowd makes no more writes.
+        self.pause = max(2, count // WRITES_PER_SECOND)
         self.log = suite.work / f"{language}-{name}.log"
         files = {"TOTEMIC_TOKEN_FILE": "token", "TOTEMIC_CA_FILE": "ca.crt"}
         environment = {**os.environ, **{key: f"{suite.keepers.clients}/{file}" for key, file in files.items()}}
-        command = [*suite.drivers[language], f"{language}-{name}", servers, str(count), str(timeout)]
+        command = [*suite.drivers[language], f"{language}-{name}", servers, str(count), str(timeout), str(self.pause)]
         with open(self.log, "wb") as log:
             self._process = subprocess.Popen(
                 command, env=environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, bufsize=0
@@ -91,7 +94,7 @@ class Suite:
         deadline = time.monotonic() + 40
         awaited = self.crowds
         while awaited:
-            time.sleep(3)
+            time.sleep(1 + max(crowd.pause for crowd in awaited))
             reports = {crowd: crowd.report() for crowd in awaited}
             awaited = [each for each, last in reports.items() if min(last.held, last.written) < each.count]
             for crowd, last in reports.items():
@@ -118,13 +121,15 @@ class Suite:
         self.check("all start at once")
 
     def stall(self) -> None:
-        before = self.keepers.handshakes()
+        before, began = self.keepers.handshakes(), time.monotonic()
         with self.keepers.stalled():
             time.sleep(2)
         time.sleep(6)
         self.check("a stall of 2 s")
-        handshakes, clients = self.keepers.handshakes() - before, sum(each.count for each in self.crowds)
-        print(f"    {handshakes} handshakes for {clients} clients")
+        # The balancer checks each keeper every two seconds.
+        handshakes = self.keepers.handshakes() - before - len(NODES) * round((time.monotonic() - began) / 2)
+        clients = sum(each.count for each in self.crowds)
+        print(f"    about {handshakes} handshakes for {clients} clients")
         if handshakes > 3 * clients:
             raise FailedError("the stall has cost more than three handshakes for each client")
 
@@ -214,7 +219,8 @@ def main() -> int:
                 FAILURES[name](suite)
         except FailedError as failure:
             for log in sorted(work.glob("*.log")):
-                print(f"--- {log.name}", *log.read_text().splitlines()[-25:], sep="\n")
+                lines = [line for line in log.read_text().splitlines() if not line.startswith("\tat ")]
+                print(f"--- {log.name}", *lines[-25:], sep="\n")
             print("FAILED:", failure)
             return 1
     return 0

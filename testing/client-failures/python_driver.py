@@ -11,7 +11,8 @@ import time
 import totemic
 
 IS_HELD, WAS_SUSPENDED, HAS_WRITTEN, FAILURES = range(4)
-name, servers, count, timeout = sys.argv[1], sys.argv[2], int(sys.argv[3]), int(sys.argv[4])
+name, servers = sys.argv[1:3]
+count, timeout, pause = map(int, sys.argv[3:6])
 processes = multiprocessing.get_context("fork")
 figures = [processes.RawArray("i", count) for _ in range(4)]
 
@@ -33,7 +34,7 @@ def serve(number: int) -> None:
         while True:
             entry = totemic.Entry(1, counts.replace(key, entry, 1))
             figures[HAS_WRITTEN][number] = 1
-            time.sleep(2)
+            time.sleep(pause)
     except totemic.TotemicError as failure:
         logging.error("%s: %r", key, failure)
         figures[FAILURES][number] += 1
