@@ -14,8 +14,7 @@ public class Tickets {
                 .keyFile(Path.of("authkey"))
                 .stateDirectory(Path.of("state", args[0]))
                 .start();
-        ConcurrentMap<String, Long> counters =
-                node.map("counters", String.class, Long.class).asMap();
+        ConcurrentMap<String, Long> counters = node.map("counters", String.class, Long.class).asMap();
         FencedLock printer = node.lock("printer");
 
         while (!node.locks().isClosed()) {

@@ -90,9 +90,9 @@ public final class SetupCommand implements Callable<Integer> {
     @Option(
             names = "--state-dir",
             paramLabel = "DIR",
-            description =
-                    "Where each keeper stores its data. With --installed-in, the default is the folder state in"
-                            + " there, or /var/lib/totemic if that would be below /etc. If it is empty, $STATE_DIRECTORY counts.")
+            description = "Where each keeper stores its data. With --installed-in, the default is the folder state in"
+                    + " there, or /var/lib/totemic if that would be below /etc. If it is empty,"
+                    + " $STATE_DIRECTORY counts.")
     private String stateDirectory;
 
     @CommandLine.Mixin
