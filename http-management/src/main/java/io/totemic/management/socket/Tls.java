@@ -26,9 +26,13 @@ final class Tls {
 
     private static final String BEFORE_HANDSHAKE = "SSL_NULL_WITH_NULL_NULL";
 
-    private static final ByteString USE_HTTPS = ByteString.fromString(
-            "HTTP/1.1 400 Bad Request\r\nContent-Type: application/problem+json\r\nConnection: close\r\n\r\n"
-                    + "{\"status\":400,\"title\":\"Bad Request\",\"detail\":\"this port speaks TLS: use https://\"}\n");
+    private static final ByteString USE_HTTPS = ByteString.fromString("""
+            HTTP/1.1 400 Bad Request\r
+            Content-Type: application/problem+json\r
+            Connection: close\r
+            \r
+            {"status":400,"title":"Bad Request","detail":"this port speaks TLS: use https://"}
+            """);
 
     /** What the peer has done besides sending data. */
     enum Ending {
