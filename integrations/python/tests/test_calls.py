@@ -9,6 +9,7 @@ import itertools
 import queue
 import time
 import unittest.mock
+from collections.abc import Callable
 
 from keeper_test import UNKNOWN, Json, KeeperTest, Send
 
@@ -16,7 +17,30 @@ import totemic
 from totemic import Change
 
 
+class MistakeTest(KeeperTest):
+    def test_a_wrong_type_is_named_before_anything_is_sent(self) -> None:
+        def refuses(name: str, call: Callable[..., object], *arguments: object, **named: object) -> None:
+            self.assertRaisesRegex(TypeError, name + " must be", call, *arguments, **named)
+
+        entries, jobs = self.client.map(self.name), self.client.queue(self.name)
+        refuses("fence", entries.put, "a", 1, fence="00ff")
+        refuses("ttl", entries.put, "a", 1, ttl=datetime.timedelta(1))
+        refuses("expected", entries.replace, "a", 1, 2)
+        refuses("each change", entries.write, {"a": 1})
+        refuses("at", jobs.put, 1, at=time.time())
+        refuses("handler", jobs.consume, 5)
+        refuses("after", self.client.topic(self.name).subscribe, after=5)
+
+
 class MapTest(KeeperTest):
+    def test_a_removal_that_expects_no_entry_removes_none(self) -> None:
+        jobs = self.client.map(self.name)
+        seen = jobs.entry("a")
+        self.assertFalse(jobs.remove("a", expected=seen))
+        jobs.put("a", 1)
+        self.assertRaises(totemic.ConditionError, jobs.remove, "a", expected=seen)
+        self.assertEqual(jobs.get("a"), 1)
+
     def test_a_write_of_several_keys_is_made_whole_or_not_at_all(self) -> None:
         accounts = self.client.map(self.name)
         version = accounts.write([Change.put("a", 10), Change.put("b", 0), Change.put("c", 0)])

@@ -21,6 +21,11 @@ def now() -> float:
     return time.clock_gettime(time.CLOCK_BOOTTIME) if hasattr(time, "CLOCK_BOOTTIME") else time.monotonic()
 
 
+def require(is_right: bool, name: str, value: object, kind: str) -> None:
+    if not is_right:
+        raise TypeError(f"{name} must be {kind}, and not of type {type(value).__name__}")
+
+
 def start_thread(name: str, work: Callable[[], object]) -> threading.Thread:
     thread = threading.Thread(target=work, name="totemic-" + name, daemon=True)
     thread.start()

@@ -7,11 +7,12 @@ from __future__ import annotations
 import math
 from dataclasses import dataclass, field
 
-from ._base import Json
+from ._base import Json, require
 from ._values import Entry, to_wire
 
 
 def _lifetime(ttl: float | None) -> Json:
+    require(ttl is None or hasattr(ttl, "__ceil__"), "ttl", ttl, "a number of seconds")
     return {} if ttl is None else {"ttlSeconds": math.ceil(ttl)}
 
 
@@ -46,6 +47,7 @@ class Change:
 
     def expecting(self, expected: Entry | None) -> Change:
         """The same change, on condition that the entry is still `expected`. None expects no entry."""
+        require(expected is None or hasattr(expected, "version"), "expected", expected, "an Entry from entry(key)")
         return self._with({"ifExists": False} if expected is None else {"ifVersion": expected.version})
 
     def _with(self, condition: Json) -> Change:

@@ -200,6 +200,7 @@ class Client:
 
     def _resolve(self, name: str) -> str:
         """A name that has the prefix already stays as it is, and ../common/rates means common/rates."""
+        name = str(name) if isinstance(name, int) and not isinstance(name, bool) else name
         if not self._prefix or not name or name.startswith(self._prefix):
             return name
         return name.removeprefix("../") if name.startswith("../") else self._prefix + name

@@ -67,5 +67,8 @@ def is_passing(answer: Json) -> bool:
 
 def checked(answer: Json) -> Json:
     if answer["answer"] == "not-done":
-        raise NotDoneError(reason_of(answer), answer["reason"], answer.get("code"))
+        remedy = (
+            ". To create it again, get a new object from the client" if answer.get("code") == "NO_SUCH_STATE" else ""
+        )
+        raise NotDoneError(reason_of(answer) + remedy, answer["reason"], answer.get("code"))
     return answer

@@ -11,7 +11,7 @@ import math
 from collections.abc import Iterator, Sequence
 from typing import Any, Callable
 
-from ._base import Json, now
+from ._base import Json, now, require
 from ._changes import Change
 from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError
 from ._locks import Lock
@@ -25,6 +25,8 @@ from ._writes import Write
 _LOSSES_UNTIL_TURN = 2
 _TURN_MAX = 5.0
 _SLOW_FUNCTION = 0.02
+# Stands for no condition, because None expects that there is no entry.
+_ANY_ENTRY = Entry(None, "")
 
 
 class Map(State):
@@ -75,6 +77,9 @@ class Map(State):
 
     def write(self, changes: Sequence[Change], *, fence: Lock | None = None) -> str:
         """Makes all changes, or raises `ConditionError` and makes none. Returns the version of the new entries."""
+        for each in changes:
+            require(isinstance(each, Change), "each change", each, "a Change, such as Change.put(key, value)")
+        require(fence is None or isinstance(fence, Lock), "fence", fence, "the Lock itself")
         fields: Json = {"changes": [each._to_wire() for each in changes]}
         if fence is not None:
             fields["fence"] = {"name": fence.name, "token": fence.token}
@@ -147,12 +152,12 @@ class Map(State):
                     self.write([Change(key, {"action": "CHECK"})])
                 raise
 
-    def remove(self, key: object, *, expected: Entry | None = None, fence: Lock | None = None) -> bool:
-        """Returns whether there was an entry. With `expected`, raises `ConditionError` unless it is still that one."""
-        if expected is None:
+    def remove(self, key: object, *, expected: Entry | None = _ANY_ENTRY, fence: Lock | None = None) -> bool:
+        """Returns whether there was an entry. `expected` is a condition, as in `replace`."""
+        if expected is _ANY_ENTRY:
             return self._change_if_present(Change.remove(key), fence)
         self.write([Change.remove(key).expecting(expected)], fence=fence)
-        return True
+        return expected is not None
 
     def touch(self, key: object, ttl: float | None, *, fence: Lock | None = None) -> bool:
         """Lets the entry end `ttl` seconds from now, or never with None. Returns whether there is one."""

@@ -12,7 +12,7 @@ from datetime import datetime
 from typing import TYPE_CHECKING, Any, Callable
 from uuid import uuid4
 
-from ._base import Json
+from ._base import Json, require
 from ._consumers import NOT_RUN, Consumer
 from ._errors import NotDoneError
 from ._session import RETRY_TIME_VERSION
@@ -67,6 +67,7 @@ class Queue(State):
         if id is not None:
             fields["id"] = id
         if at is not None:
+            require(hasattr(at, "timestamp"), "at", at, "a datetime")
             fields["atMs"] = math.ceil(at.timestamp() * 1000)
         if replace:
             fields["replace"] = True
@@ -118,6 +119,7 @@ class Queue(State):
         """
         if slots < 1:
             raise ValueError(f"slots is {slots}, must be at least 1")
+        require(callable(handler), "handler", handler, "a function")
         if inspect.iscoroutinefunction(handler):
             raise TypeError(NOT_RUN)
         policy = _redelivery(max_attempts, retry_for)

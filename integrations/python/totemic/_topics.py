@@ -7,7 +7,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from ._base import Json
+from ._base import Json, require
 from ._states import State
 from ._values import from_wire, to_wire
 from ._watches import Follower
@@ -37,6 +37,7 @@ class Topic(State):
 
     def subscribe(self, *, after: str | None = None, from_oldest: bool = False, prefix: str = "") -> Subscription:
         """Follows the events whose keys have this prefix: from now on, after a place, or from the oldest retained."""
+        require(after is None or isinstance(after, str), "after", after, "the place of an event")
         if after is not None and from_oldest:
             raise ValueError("give either after or from_oldest")
         return Subscription(self, None if from_oldest else after or self.last_place(), prefix)
