@@ -342,7 +342,6 @@ public final class NodeBuilder {
     }
 
     private int ownId() {
-
         final List<Integer> own = peers.keySet().stream()
                 .filter(id -> self == null ? HostName.isLocal(peers.get(id)) : self.equals(peers.get(id)))
                 .toList();
@@ -353,10 +352,17 @@ public final class NodeBuilder {
                 && (own.size() != 1 || host.outranks(peers.get(named.get(0)), peers.get(own.get(0))))) {
             return named.get(0);
         }
-        if (own.size() != 1) {
+        if (self != null && own.size() != 1) {
             throw new IllegalStateException(
-                    own.size() + " of the peers " + peers.values() + " are " + (self == null ? "on this host" : self)
-                            + ": call self(...) with one of them, or set totemic.self in Spring");
+                    own.isEmpty()
+                            ? self + " is none of the " + peers.size() + " peers " + peers.values()
+                                    + ": call self(...), or set totemic.self in Spring, with exactly one of"
+                                    + " them, its port included"
+                            : "the peers name " + self + " twice: give each node an address or a port of its own");
+        }
+        if (own.size() != 1) {
+            throw new IllegalStateException(own.size() + " of the peers " + peers.values() + " are on this host"
+                    + ": call self(...) with one of them, or set totemic.self in Spring");
         }
         return own.get(0);
     }

@@ -78,6 +78,22 @@ final class EmbeddedNodeTest {
 
     @Tag("full")
     @Test
+    void shouldSayWhatIsWrongWithThePortsOfPeers() {
+        assertThatThrownBy(() -> EmbeddedNode.builder("a")
+                        .unencrypted()
+                        .peers("127.0.0.1:1", "127.0.0.1:2")
+                        .self("127.0.0.1")
+                        .start())
+                .hasMessageContaining("its port included");
+        assertThatThrownBy(() -> EmbeddedNode.builder("a")
+                        .unencrypted()
+                        .peers("127.0.0.1:1", "127.0.0.1:1")
+                        .self("127.0.0.1:1")
+                        .start())
+                .hasMessageContaining("twice");
+    }
+
+    @Test
     void shouldFormAClusterAndReportALostLock(@TempDir final Path directory) throws Exception {
         final NodeBuilder builder = EmbeddedNode.builder("two")
                 .peers("127.0.22.1", "127.0.22.2")

@@ -57,7 +57,8 @@ public final class CorosyncConfParser {
 
         final ProtectionSection protection = new ProtectionSection(findings, totemValues);
 
-        nodeList.check(reader.isIntact(), new MemberSections(totemValues, file.all("totem.interface")));
+        nodeList.check(
+                reader.isIntact(), new MemberSections(totemValues, file.all("totem.interface")), interfaces::portOf);
         nodeList.noticeUnusedLinks(transport.isUsingMulticast());
         interfaces.check();
         transport.check();

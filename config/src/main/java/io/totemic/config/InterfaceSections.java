@@ -49,6 +49,12 @@ final class InterfaceSections {
         return links.get(links.firstKey());
     }
 
+    /** The UDP port of a link, for each node that names none. */
+    int portOf(final int number) {
+        final SectionValues link = links.get(number);
+        return link.integer("mcastport") + (link.isSet("mcastport") ? 0 : number);
+    }
+
     /** Adds notices for what does not do what it says. */
     void check() {
         for (final SectionValues link : links.values()) {
@@ -85,7 +91,7 @@ final class InterfaceSections {
         final List<LinkConfig> built = new ArrayList<>();
         links.forEach((number, link) -> built.add(new LinkConfig(
                 number,
-                link.integer("mcastport") + (link.isSet("mcastport") ? 0 : number),
+                portOf(number),
                 link.integer("knet_link_priority"),
                 clamp(intervalMs(link, tokenMs)),
                 clamp(timeoutMs(link, tokenMs)),

@@ -43,6 +43,8 @@ public record NodeAddress(String host, OptionalInt port) {
     }
 
     boolean hasValidPort() {
-        return port.stream().allMatch(number -> number >= 1 && number <= PORT_MAX);
+        // An IPv6 address has at least two colons, so a single one begins a port that is no number.
+        return host.chars().filter(each -> each == ':').count() != 1
+                && port.stream().allMatch(number -> number >= 1 && number <= PORT_MAX);
     }
 }

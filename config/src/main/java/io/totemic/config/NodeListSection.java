@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -71,7 +72,7 @@ final class NodeListSection {
     }
 
     /** Reports duplicates and, if the file is intact, missing values. */
-    void check(final boolean isIntact, final MemberSections members) {
+    void check(final boolean isIntact, final MemberSections members, final IntUnaryOperator portOfLink) {
         if (isIntact && nodes.isEmpty()) {
             reportEmpty(members);
         }
@@ -104,14 +105,16 @@ final class NodeListSection {
             }
             for (final int each : links) {
                 final String key = addressKey(each);
-                if (!NodeAddress.of(node.text(key)).hasValidPort()) {
+                final NodeAddress parts = NodeAddress.of(node.text(key));
+                if (!parts.hasValidPort()) {
                     findings.problem(
                             node.line(key),
                             node.path(key),
                             "is " + Place.shown(node.text(key)) + ", whose port must be 1.." + NodeAddress.PORT_MAX);
                 }
                 if (!node.text(key).isEmpty()) {
-                    final String address = each + " " + node.text(key).toLowerCase(Locale.ROOT);
+                    final String address = each + " " + parts.host().toLowerCase(Locale.ROOT) + " "
+                            + parts.portOr(portOfLink.applyAsInt(each));
                     reportTwice(
                             node.line(key),
                             node.path(key),

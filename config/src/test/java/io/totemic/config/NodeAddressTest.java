@@ -28,7 +28,38 @@ final class NodeAddressTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"db1, true", "db1:65535, true", "db1:65536, false", "db1:0, false", "db1:999999999, false"})
+    @CsvSource({"db1:5406, false", "db1:5405, true", "DB1, true", "db1:x, true"})
+    void shouldRefuseASecondNodeWithoutAPortOfItsOwn(final String second, final boolean isRefused) {
+        final String file = """
+                totem {
+                    version: 2
+                }
+                nodelist {
+                    node {
+                        nodeid: 1
+                        ring0_addr: db1
+                    }
+                    node {
+                        nodeid: 2
+                        ring0_addr: %s
+                    }
+                }
+                """.formatted(second);
+
+        assertThat(CorosyncConfParser.parse("corosync.conf", file).problems()).hasSize(isRefused ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "db1, true",
+        "db1:65535, true",
+        "db1:65536, false",
+        "db1:0, false",
+        "db1:999999999, false",
+        "db1:x, false",
+        "db1:, false",
+        "::1, true"
+    })
     void shouldKnowWhichPortsExist(final String text, final boolean isValid) {
         assertThat(NodeAddress.of(text).hasValidPort()).isEqualTo(isValid);
     }
