@@ -42,7 +42,7 @@ public final class LogLimit {
             leftOut++;
             return Optional.empty();
         }
-        final String text = leftOut == 0 ? line : line + " (lines of this kind that were left out: " + leftOut + ")";
+        final String text = leftOut == 0 ? line : line + " (earlier lines that were left out: " + leftOut + ")";
         leftOut = 0;
         return Optional.of(text);
     }

@@ -19,13 +19,13 @@ final class LogLimitTest {
         assertThat(limit.admit("a")).hasValue("a");
         assertThat(limit.admit("a")).isEmpty();
         nowNs.addAndGet(TimeUnit.SECONDS.toNanos(59));
-        assertThat(limit.admit("b")).hasValue("b (lines of this kind that were left out: 1)");
+        assertThat(limit.admit("b")).hasValue("b (earlier lines that were left out: 1)");
         assertThat(limit.admit("c")).isEmpty();
         assertThat(limit.admit("d")).isEmpty();
 
         nowNs.addAndGet(TimeUnit.SECONDS.toNanos(1));
 
-        assertThat(limit.admit("a")).hasValue("a (lines of this kind that were left out: 2)");
+        assertThat(limit.admit("a")).hasValue("a (earlier lines that were left out: 2)");
         assertThat(limit.admit("b")).isEmpty();
     }
 }
