@@ -141,7 +141,7 @@ class Keepers:
 
     def restart_balancer(self) -> None:
         """Runs haproxy as the manual configures it."""
-        manual = (self._root / "docs/operate/keepers.md").read_text()
+        manual = (self._root / "docs/reference/keepers.md").read_text()
         config = textwrap.dedent(re.findall(r"(?m)^    listen totemic\n(?: {8}.*\n)+", manual)[0])
         config = config.replace("10.0.0.", "127.0.0.").replace("bind :", "bind 127.0.0.9:")
         config = config.replace("/etc/haproxy/totemic-ca.crt", os.fspath(self.clients / "ca.crt"))

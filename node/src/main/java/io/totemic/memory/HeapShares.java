@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 
 /**
  * How a node divides its heap. Each share is a limit of its own mechanism, and the default ones add up to less than the
- * heap. Whatever a share leaves unused is free for the application. Source: {@code docs/operate/memory.md}.
+ * heap. Whatever a share leaves unused is free for the application. Source: {@code docs/reference/memory.md}.
  *
  * @param state for all replicated state, see {@link StateBudget}
  * @param clients for C programs and HTTP, see {@link ClientBudget}

@@ -41,7 +41,7 @@ public final class SessionsScenario extends Scenario {
     private static final Duration CUT_FOR = Duration.ofSeconds(12);
     private static final String BALANCER = "https://127.0.0.1:7627";
 
-    /** As docs/operate/keepers.md has it. */
+    /** As docs/reference/keepers.md has it. */
     private static final String HAPROXY = """
             listen totemic
                 mode tcp
