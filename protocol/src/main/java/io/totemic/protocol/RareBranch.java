@@ -22,8 +22,8 @@ public enum RareBranch {
     SURVEY_NAMES_END_OF_ONE_PATH,
     SURVEY_NAMES_DISTANT_NODE,
 
-    /** A member accuses nodes that a majority knows to be sound, and is excluded itself. */
-    FALSE_ACCUSER_EXCLUDED,
+    /** A member that answers badly accuses one that answers well, and is not believed. */
+    DOUBTFUL_ACCUSATION_IGNORED,
 
     /** A node from outside would take members from a ring with a majority. */
     STRANGER_WOULD_DROP_MEMBERS,

@@ -274,9 +274,9 @@ final class RingFormation {
     }
 
     void merge(final Join join, final long nowNs) {
-        if (isFalseAccusation(join)) {
-            RareBranch.FALSE_ACCUSER_EXCLUDED.reach();
-            exclude(NodeSet.of(join.sender()));
+        if (isDoubtfulAccusation(join)) {
+            // The sender may seem sick only because this node is. If it is right, others will repeat its accusation.
+            RareBranch.DOUBTFUL_ACCUSATION_IGNORED.reach();
             return;
         }
         if (join.failedList().contains(self()) && mayBeBelievedAgainst(join.sender())) {
@@ -308,7 +308,7 @@ final class RingFormation {
      * Whether a member that answers badly wants to drop one that answers well. Differs from Corosync, which believes
      * every member, although a node that receives hardly anything finds all others silent.
      */
-    private boolean isFalseAccusation(final Join join) {
+    private boolean isDoubtfulAccusation(final Join join) {
         final NodeSet sound = witnesses.and(sets.candidates()).and(installedMembers);
         return installedMembers.contains(join.sender())
                 && !sound.contains(join.sender())

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 final class FalseAccusationTest {
 
     @Test
-    void shouldGiveUpAnAccuserThatAnswersBadly() {
-        assertThat(failedWith(nodes(1, 2, 3, 4))).isEqualTo(nodes(5));
+    void shouldGiveUpNobodyIfTheAccuserAnswersBadly() {
+        assertThat(failedWith(nodes(1, 2, 3, 4))).isEqualTo(NodeSet.EMPTY);
     }
 
     @Test

@@ -2,7 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.simulation.commands;
+package io.totemic.simulation.histories;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -18,30 +20,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A fixed scenario: node 2 loses the data frames that it sends, node 7 its long ones, and node 6 a sixth of all frames.
- * The four healthy nodes must stay together. In some seeds, node 6 takes the JOIN that excludes node 2 for a false
- * accusation ({@code RingFormation.isFalseAccusation}). It excludes the healthy sender, and the others believe it.
+ * The four healthy nodes must stay together.
  */
-final class ThreeSickOfSeven {
+@Tag("full")
+@Tag("virtual")
+final class ThreeSickOfSevenTest {
     private static final NodeSet HEALTHY = SimulatedCluster.nodes(1, 3, 4, 5);
     private static final String VALUE = "x".repeat(Sickness.SHORT_FRAME_BYTES);
     private static final LinkConditions LOSSY = LinkConditions.CALM.losing(159);
 
-    private ThreeSickOfSeven() {}
-
-    /** About one seed in fifteen fails, so this tries up to a hundred, and any timing shows the fault. */
-    static List<String> violationsFrom(final long firstSeed) {
-        return LongStream.range(firstSeed, firstSeed + 100)
-                .mapToObj(ThreeSickOfSeven::violationsOf)
-                .filter(violations -> !violations.isEmpty())
-                .findFirst()
-                .orElse(List.of());
-    }
-
-    private static List<String> violationsOf(final long seed) {
+    /** Regression: node 6 took a true accusation for false, excluded its healthy sender, and was believed. */
+    @ParameterizedTest
+    @ValueSource(longs = {30, 60})
+    void shouldKeepTheHealthyNodesTogether(final long seed) {
         final Set<String> violations = new TreeSet<>();
         Seeds.ofNodes(7)
                 .from(seed)
@@ -51,7 +48,7 @@ final class ThreeSickOfSeven {
                 .totem("totemic.silence", "900")
                 .totem("netmtu", BadPorts.LONG_FRAMES)
                 .check(cluster -> run(cluster, violations));
-        return List.copyOf(violations);
+        assertThat(violations).isEmpty();
     }
 
     private static void run(final SimulatedCluster cluster, final Set<String> violations) {
