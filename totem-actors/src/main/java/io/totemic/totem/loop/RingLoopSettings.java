@@ -39,7 +39,7 @@ public record RingLoopSettings(
 
     /** The defaults; {@code reference.conf} has the same. */
     public static final RingLoopSettings DEFAULT = new RingLoopSettings(
-            IdleStrategy.WAITING, 256, 512, 10, 20, 100_000_000L, 500_000L, 1_000L, 1_000_000L, 25_000_000L, 100);
+            IdleStrategy.WAITING, 256, 512, 10, 3, 100_000_000L, 500_000L, 1_000L, 1_000_000L, 25_000_000L, 100);
 
     public RingLoopSettings {
         require(idle != null, "idle", null);
