@@ -39,6 +39,7 @@ final class JavadocTest {
         final List<String> arguments = new ArrayList<>(
                 List.of("-quiet", "-Werror", "-Xdoclint:all,-missing", "-encoding", "UTF-8", "-doctitle", "Totemic"));
         arguments.addAll(List.of("-d", site.toString(), "-classpath", System.getProperty("java.class.path")));
+        arguments.addAll(List.of("-overview", HOME.resolve("docs/overview.html").toString()));
         LineLengthTest.files().stream()
                 .map(Path::toString)
                 .filter(file -> api.contains(file.replaceFirst(".*/src/main/java/", "")))
@@ -50,6 +51,7 @@ final class JavadocTest {
                 ToolProvider.findFirst("javadoc").orElseThrow().run(out, out, arguments.toArray(String[]::new));
 
         assertThat(status).as(output.toString()).isZero();
+        assertThat(site.resolve("index.html")).content().containsSubsequence("EmbeddedNode.html", "package-summary");
         assertThat(site.resolve("io/totemic/map/SharedMap.html")).content().contains("putIfAbsent");
         assertThat(site.resolve("io/totemic/replicated/ReplicaEngine.html")).doesNotExist();
     }
