@@ -464,14 +464,14 @@ final class RingLoopTest {
 
         final LoopIdle backoff = new LoopIdle(RingLoopSettings.DEFAULT.withIdle(IdleStrategy.BACKOFF));
         final List<Long> waits = new ArrayList<>();
-        for (int i = 0; i < 41; i++) {
+        for (int i = 0; i < 24; i++) {
             waits.add(backoff.nextWaitNs(false, 0));
         }
         assertThat(waits.subList(0, 10)).containsOnly(LoopIdle.SPIN);
-        assertThat(waits.subList(10, 30)).containsOnly(LoopIdle.YIELD);
-        assertThat(waits.get(30)).isEqualTo(1_000);
-        assertThat(waits.get(39)).isEqualTo(512_000);
-        assertThat(waits.get(40)).isEqualTo(LoopIdle.SLEEP);
+        assertThat(waits.subList(10, 13)).containsOnly(LoopIdle.YIELD);
+        assertThat(waits.get(13)).isEqualTo(1_000);
+        assertThat(waits.get(22)).isEqualTo(512_000);
+        assertThat(waits.get(23)).isEqualTo(LoopIdle.SLEEP);
 
         final LoopIdle waiting = new LoopIdle(RingLoopSettings.DEFAULT.withIdle(IdleStrategy.of("waiting")));
         waiting.onOther(0);
