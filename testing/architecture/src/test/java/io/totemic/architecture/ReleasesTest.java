@@ -5,9 +5,12 @@
 package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.totemic.client.wire.Call;
+import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
+import io.totemic.settings.ClaimedCapabilities;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -25,7 +28,7 @@ final class ReleasesTest {
         final List<Released> releases = Released.since("0.5");
         for (int i = releases.size() - 1; i >= 0; i--) {
             final Released release = releases.get(i);
-            final List<Integer> own = numbers(release, "/protocol/Capability.java", "(?m)^ {4}\\w+\\((\\d+)\\)[,;]");
+            final List<Integer> own = capabilitiesOf(release);
 
             assertThat(next)
                     .as("the capabilities after %s; all features of a release share one", release.version())
@@ -60,6 +63,23 @@ final class ReleasesTest {
                         .results()
                         .map(row -> new Released(row.group(1), row.group(2))))
                 .containsExactlyElementsOf(Released.since("0.1"));
+    }
+
+    @Test
+    void shouldLetANodeActLikeEachRelease() throws IOException {
+        assertThat(ClaimedCapabilities.parse("0.1")).isEqualTo(Capabilities.NONE);
+        for (final Released release : Released.since("0.2")) {
+            assertThat(ClaimedCapabilities.parse(release.version()).numbers())
+                    .as(release.version())
+                    .containsExactlyInAnyOrderElementsOf(capabilitiesOf(release));
+        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> ClaimedCapabilities.parse("0.5.0"))
+                .withMessageContaining("must be one of 0.1, 0.2");
+    }
+
+    private static List<Integer> capabilitiesOf(final Released release) throws IOException {
+        return numbers(release, "/protocol/Capability.java", "(?m)^ {4}\\w+\\((\\d+)\\)[,;]");
     }
 
     private static List<Integer> numbers(final Released release, final String file, final String pattern)
