@@ -139,6 +139,19 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    void shouldKeepMapsForOthers(final SimulatedCluster given) {
+        start(given);
+        for (final Rights each : List.of(GREEDY, MODEST)) {
+            final long maps = IntStream.range(0, 250)
+                    .mapToObj(number -> call(each, new Call.Count(each.name() + "/" + number, true, null)))
+                    .takeWhile(answer -> !(answer instanceof Answer.NotDone))
+                    .count();
+
+            assertThat(maps).isEqualTo(each.equals(GREEDY) ? 200 : 12);
+        }
+    }
+
+    @SimulatedTest(seeds = 1)
     void shouldAnswerOthersWhileOneHasTooManyCallsPending(final SimulatedCluster given) {
         start(given);
         call(MODEST, new Call.Count("modest/a", true, null));
