@@ -294,7 +294,7 @@ public final class AeronLinks implements Links {
     }
 
     private void sendControl(final int peer, final DirectBuffer buffer, final int offset, final int length) {
-        if (isConnected(peer)) {
+        if (hasRoom(peer)) {
             awaited.forget(peer, false);
         } else {
             awaited.keep(peer, false, buffer, offset, length, System.nanoTime());
@@ -305,6 +305,11 @@ public final class AeronLinks implements Links {
     private boolean isConnected(final int peer) {
         final OutgoingStream stream = session.toPeer(peer);
         return stream != null && stream.isConnected();
+    }
+
+    /** A stream gets its window a moment after it is connected, and refuses all frames until then. */
+    private boolean hasRoom(final int peer) {
+        return isConnected(peer) && session.toPeer(peer).hasWindow();
     }
 
     @Override
@@ -332,7 +337,7 @@ public final class AeronLinks implements Links {
                 counters.increment(Counter.RESUBSCRIPTIONS);
                 dataHandler = newDataAssembler();
             }
-            awaited.send(this::isConnected, this::sendAwaited, System.nanoTime());
+            awaited.send(this::hasRoom, this::sendAwaited, System.nanoTime());
             return work + takeMoreIn(datagramsBefore) + sendMore();
         } catch (final RuntimeException | InternalError failure) {
             // An InternalError means that a sparse log has no space on its disk: the next driver uses another place.

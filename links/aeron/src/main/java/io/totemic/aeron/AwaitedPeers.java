@@ -24,7 +24,7 @@ final class AwaitedPeers {
         void send(int peer, boolean isToken, DirectBuffer frame, int length);
     }
 
-    /** Tells whether a peer is connected. */
+    /** Tells whether a peer is connected, and its stream takes a frame. */
     @FunctionalInterface
     interface Connections {
         boolean has(int peer);

@@ -135,6 +135,10 @@ final class OutgoingStream implements AutoCloseable {
         return publication != null && publication.isConnected();
     }
 
+    boolean hasWindow() {
+        return publication != null && publication.availableWindow() > 0;
+    }
+
     /** Session of the open publication; 0 before it is open. */
     int sessionId() {
         return publication == null ? 0 : publication.sessionId();

@@ -71,6 +71,28 @@ final class AeronLinksTest {
         }
     }
 
+    /** A stream that has just been connected has no window yet. This test gets to that state by filling the window. */
+    @Test
+    void shouldKeepTheLastControlFrameUntilItsStreamHasRoom() {
+        try (LinkBench bench = new LinkBench(2, 35411, WINDOW, EACH)) {
+            final AeronLinks first = bench.node(1);
+            int last = 0;
+            // The frame is kept only for 200 ms, which a busy host can miss.
+            for (int attempt = 0; attempt < 10 && !bench.tokens.get(1).contains(last); attempt++) {
+                final long refused = first.counters().get(Counter.REFUSED);
+                while (first.counters().get(Counter.REFUSED) == refused) {
+                    first.broadcastControl(LinkBench.frame(++last, 1_400), 0, 1_400);
+                }
+                bench.turnFor(300);
+            }
+
+            assertThat(bench.tokens.get(1))
+                    .endsWith(last)
+                    .doesNotHaveDuplicates()
+                    .isSorted();
+        }
+    }
+
     /** If a version of Aeron's driver has other parts, links still work, but need twice as much processor time. */
     @Test
     void shouldFindTheSenderAndTheReceiverOfTheDriver() {
