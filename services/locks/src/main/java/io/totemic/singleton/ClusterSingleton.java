@@ -9,6 +9,7 @@ import io.totemic.lock.DistributedLock;
 import io.totemic.lock.engine.LockType;
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,14 +29,13 @@ import org.apache.pekko.actor.typed.Behavior;
  * <b>Never two at once.</b> In the order of events, this always holds. By the clock, it holds as long as no node is
  * delayed by more than a fixed margin; {@link DistributedLock} explains the two bounds, and which part of them
  * is the takeover delay. Whatever an instance does outside the cluster should carry its token, which makes it safe
- * whatever pauses occur.
+ * whatever pauses occur. Each instance has a greater token than all before it, also on the same node.
  *
  * <p>When a process ends while its host keeps running, the host notifies the other nodes, and the next instance starts
  * at once, as after a hand-over. When a host or the network fails silently, the next instance starts one second after
  * {@code totemic.silence}. Without that setting it starts a little after the sum of token timeout and consensus
  * timeout: 9 s with three nodes and default settings. An instance on another node continues.
  */
-@SuppressWarnings("deprecation") // singletons must contend with those of earlier builds, which use the single lock
 public final class ClusterSingleton {
 
     private ClusterSingleton() {}
@@ -79,7 +79,7 @@ public final class ClusterSingleton {
     /** Like {@link #create(TotemicNode, String, Supplier)}, for instances that need the token of their grant. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node, final String name, final Function<Place, Behavior<M>> instance) {
-        return SingletonActor.create(node, name, DistributedLock.create(node, groupOf(name)), instance);
+        return SingletonActor.create(node, name, LockType.ofSingleton(node, name, Optional.empty()), instance);
     }
 
     /** Like {@link #create(TotemicNode, String, Function)}, with another takeover delay. */
@@ -88,10 +88,7 @@ public final class ClusterSingleton {
             final String name,
             final Duration handOverDelay,
             final Function<Place, Behavior<M>> instance) {
-        return SingletonActor.create(node, name, DistributedLock.create(node, groupOf(name), handOverDelay), instance);
-    }
-
-    private static String groupOf(final String name) {
-        return LockType.SINGLES.nameOf(LockType.SINGLETONS.groupOf(name));
+        return SingletonActor.create(
+                node, name, LockType.ofSingleton(node, name, Optional.of(handOverDelay)), instance);
     }
 }

@@ -15,7 +15,9 @@ public sealed interface LockEffect {
     /** What is requested from the replicas. */
     enum Request {
         ACQUIRE,
-        RELEASE
+        RELEASE,
+        /** Changes nothing, but takes a place in the order, which can then serve as a token. */
+        ADVANCE
     }
 
     /** Send a request to the replicas, and pass the answer to {@link LockRequests#onAnswered}. */

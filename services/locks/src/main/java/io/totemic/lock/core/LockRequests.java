@@ -24,6 +24,13 @@ import java.util.stream.Stream;
  */
 public final class LockRequests {
 
+    /** The token with which a holder goes on after a suspension in which nobody else has held the lock. */
+    public enum Resumption {
+        SAME_TOKEN,
+        /** A fence then refuses whatever is left of the work from before the suspension. */
+        GREATER_TOKEN
+    }
+
     private enum Stage {
         /** The owner has not been notified of a grant. */
         WAITING,
@@ -43,6 +50,7 @@ public final class LockRequests {
         private boolean isAsking;
     }
 
+    private final Resumption resumption;
     private final TreeMap<Long, LockRequest> requests = new TreeMap<>();
     private GroupMember self;
     private LockState state = LockState.FREE;
@@ -51,6 +59,10 @@ public final class LockRequests {
     private boolean isSettled;
     private boolean isLeaving;
     private long numbers;
+
+    public LockRequests(final Resumption resumption) {
+        this.resumption = resumption;
+    }
 
     /** Adds a request for the lock. Returns the number of the request. */
     public long onAcquire(final Effects<LockEffect> out) {
@@ -181,7 +193,7 @@ public final class LockRequests {
                 } else if (!state.contains(owner)) {
                     ask(request, new LockEffect.Ask(number, LockEffect.Request.ACQUIRE), out);
                 } else if (state.isHeldBy(owner) && isSettled) {
-                    hold(number, request, out);
+                    hold(number, request, state.token(), out);
                 }
             }
             case HOLDING, SUSPENDED -> {
@@ -190,7 +202,7 @@ public final class LockRequests {
                     out.add(new LockEffect.TellLost(number));
                 } else if (request.stage == Stage.SUSPENDED && !isLeaving) {
                     // Nobody else has held the lock in between.
-                    hold(number, request, out);
+                    resume(number, request, out);
                 }
             }
             case RELEASING, OVER -> {
@@ -206,9 +218,21 @@ public final class LockRequests {
         }
     }
 
-    private void hold(final long number, final LockRequest request, final Effects<LockEffect> out) {
+    private void resume(final long number, final LockRequest request, final Effects<LockEffect> out) {
+        if (resumption == Resumption.SAME_TOKEN) {
+            hold(number, request, state.token(), out);
+        } else if (compared.compareTo(request.token) > 0) {
+            // The owner held the lock at this place, so the next holder is granted it at a later one.
+            hold(number, request, compared, out);
+        } else {
+            ask(request, new LockEffect.Ask(number, LockEffect.Request.ADVANCE), out);
+        }
+    }
+
+    private static void hold(
+            final long number, final LockRequest request, final Place token, final Effects<LockEffect> out) {
         request.stage = Stage.HOLDING;
-        request.token = state.token();
+        request.token = token;
         out.add(new LockEffect.TellGranted(number, request.token));
     }
 

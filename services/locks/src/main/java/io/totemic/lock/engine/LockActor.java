@@ -18,6 +18,7 @@ import io.totemic.lock.DistributedLock.State;
 import io.totemic.lock.DistributedLock.Suspended;
 import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
+import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.engine.LockSignal.ClientEnded;
 import io.totemic.lock.engine.LockSignal.Compare;
@@ -32,6 +33,7 @@ import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.Observation;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -60,7 +62,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final String name;
     private final TimerScheduler<Command> timers;
     private final LockReplica<LockState, LockMachine.Change, Boolean> replica;
-    private final LockRequests requests = new LockRequests();
+    private final LockRequests requests;
     private final Effects<LockEffect> effects = new Effects<>();
     private final TreeMap<Long, ActorRef<Event>> owners = new TreeMap<>();
     private final Map<ActorRef<?>, Long> numbers = new HashMap<>();
@@ -71,11 +73,13 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private State known = new State(Role.SUSPENDED, null, 0);
     private final RingWatch<?> watch;
     private final Holders holders;
+    private final ShownTokens shownTokens;
     private boolean hasEnded;
 
-    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
-        return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new LockActor(context, timers, node, name, delay))));
+    static Behavior<Command> create(
+            final TotemicNode node, final String name, final Duration delay, final Resumption resumption) {
+        return WholeSteps.only(Behaviors.setup(context ->
+                Behaviors.withTimers(timers -> new LockActor(context, timers, node, name, delay, resumption))));
     }
 
     private LockActor(
@@ -83,10 +87,13 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             final TimerScheduler<Command> timers,
             final TotemicNode node,
             final String name,
-            final Duration delay) {
+            final Duration delay,
+            final Resumption resumption) {
         super(context);
         this.name = name;
         this.timers = timers;
+        requests = new LockRequests(resumption);
+        shownTokens = new ShownTokens(NodeServices.of(node).resources().fencingTokens());
 
         final var codecs = ReplicationSettings.of(LockMachine.CHANGES, LockMachine.STATES);
         final var type = LockReplica.typeOf(LockType.SINGLES.groupOf(name), new LockMachine(), codecs);
@@ -143,6 +150,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
 
     private Behavior<Command> end() {
         hasEnded = true;
+        shownTokens.hideAll();
         owners.values().forEach(owner -> owner.tell(new Lost()));
         owners.clear();
         numbers.clear();
@@ -180,6 +188,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         if (number != null) {
             repeated.onRelease(number);
             replica.afterWrites(number, () -> {
+                shownTokens.hide(number);
                 replica.writes.onOver(number, false);
                 requests.onRelease(number, effects);
                 applied();
@@ -209,6 +218,9 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         publish();
         applied();
         replica.updateWrites();
+        if (watch.standing() == RingWatch.Standing.IN_FORCE) {
+            shownTokens.confirm(replica.whileInForce());
+        }
         replica.observed().flatMap(Observation::ended).ifPresent(reason -> end());
     }
 
@@ -232,7 +244,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     public void ask(final LockEffect.Ask effect) {
         final long number = effect.requestNumber();
         replica.ask(
-                new LockMachine.Change(effect.request(), number),
+                LockMachine.Change.of(effect.request(), number),
                 result -> requests.onAnswered(number, result != null, effects));
     }
 
@@ -248,6 +260,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         final Place token = effect.token();
         LOCK.info("{}: held by an actor of this node, token {}", name, token);
         replica.writes.onGranted(effect.requestNumber());
+        shownTokens.show(effect.requestNumber(), name, token, replica.whileInForce());
         tellHolder(effect.requestNumber(), new Granted(token));
         holders.onGranted(effect.requestNumber(), owners.get(effect.requestNumber()));
     }
@@ -255,6 +268,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     @Override
     public void notifySuspended(final LockEffect.TellSuspended effect) {
         LOCK.info("{}: its holder on this node is suspended, the node leaves, or has lost the ring or quorum", name);
+        shownTokens.hide(effect.requestNumber());
         tellHolder(effect.requestNumber(), new Suspended());
     }
 
@@ -279,6 +293,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     }
 
     private ActorRef<Event> forget(final long number) {
+        shownTokens.hide(number);
         repeated.onOver(number);
         final ActorRef<Event> owner = owners.remove(number);
         numbers.remove(owner);

@@ -27,7 +27,13 @@ import java.util.stream.Stream;
 final class LockMachine implements GrantingMachine, InspectableMachine<LockState, LockMachine.Change, Boolean> {
 
     /** An actor on the sending replica acquires or releases the lock. */
-    record Change(Request request, long requestNumber) {}
+    record Change(Request request, long requestNumber) {
+
+        /** No request has the number 0, so its release changes nothing. Every release of Totemic understands that. */
+        static Change of(final Request request, final long requestNumber) {
+            return request == Request.ADVANCE ? new Change(Request.RELEASE, 0) : new Change(request, requestNumber);
+        }
+    }
 
     static final PayloadCodec<Change> CHANGES = new PayloadCodec<>() {
         @Override

@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -212,11 +213,16 @@ final class LockReplica<S, C, R> {
     /** Says what the locks are worth to the writes under them. Call it when the holders have been told of all news. */
     void updateWrites() {
         if (watch.standing() == RingWatch.Standing.IN_FORCE) {
-            final QuorumLease lease = watch.lease();
-            final RingId ring = view.ring();
-            final long absence = observed.ownAbsences();
-            writes.onConfirmed(() -> lease.isHeldOn(ring) && !absences.hasBegunAfter(absence));
+            writes.onConfirmed(whileInForce());
         }
+    }
+
+    /** Tells any thread whether the view that is in force now still is. */
+    BooleanSupplier whileInForce() {
+        final QuorumLease lease = watch.lease();
+        final RingId ring = view.ring();
+        final long absence = observed.ownAbsences();
+        return () -> lease.isHeldOn(ring) && !absences.hasBegunAfter(absence);
     }
 
     Optional<Observation<S>> observed() {

@@ -554,7 +554,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));
-                    shownTokens.confirm(tenure);
+                    shownTokens.confirm(tenure::isInForce);
                     if (!canDowngrade()) {
                         callers().forEach(Caller::onDowngradeOver);
                     }
@@ -684,7 +684,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             holders.onGranted(effect.requestNumber(), claim.owner);
         }
         if (effect.notice() == Notice.GRANTED) {
-            shownTokens.show(effect.requestNumber(), claim.key, effect.token(), tenure);
+            shownTokens.show(
+                    effect.requestNumber(),
+                    claim.key,
+                    effect.token(),
+                    tenure == null ? () -> false : tenure::isInForce);
         }
         if (claim.caller == null) {
             if (effect.notice() == Notice.GRANTED || effect.notice() == Notice.SUSPENDED) {

@@ -10,6 +10,7 @@ import io.totemic.lock.Candidate;
 import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
@@ -37,7 +38,17 @@ public final class LockType implements StateType, LockEngine {
     @Override
     public Behavior<DistributedLock.Command> single(
             final TotemicNode node, final String name, final Optional<Duration> delay) {
-        return LockActor.create(node, name, delay.map(RingWatch::checked).orElse(null));
+        return LockActor.create(node, name, delay.map(RingWatch::checked).orElse(null), Resumption.SAME_TOKEN);
+    }
+
+    /** The lock of a singleton. The futures of a stopped instance go on, so the next instance needs a greater token. */
+    public static Behavior<DistributedLock.Command> ofSingleton(
+            final TotemicNode node, final String name, final Optional<Duration> delay) {
+        return LockActor.create(
+                node,
+                SINGLES.nameOf(SINGLETONS.groupOf(name)),
+                delay.map(RingWatch::checked).orElse(null),
+                Resumption.GREATER_TOKEN);
     }
 
     @Override

@@ -8,14 +8,15 @@ import io.totemic.replicated.Place;
 import io.totemic.spi.FencingTokens;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
-/** Tells the maps of a node which tokens of one lock table are current. Part of the actor of that table. */
+/** Tells the maps of a node which tokens of one lock or table are current. Part of their actor. */
 final class ShownTokens {
 
     private static final class Shown {
 
         /** Maps read this on their own threads. */
-        private volatile Caller.Tenure tenure;
+        private volatile BooleanSupplier isHeld;
 
         private Runnable hide;
     }
@@ -27,17 +28,17 @@ final class ShownTokens {
         this.tokens = tokens;
     }
 
-    void show(final long request, final String key, final Place token, final Caller.Tenure tenure) {
+    void show(final long request, final String key, final Place token, final BooleanSupplier isHeld) {
         hide(request);
         final Shown shown = new Shown();
-        shown.tenure = tenure;
-        shown.hide = tokens.onGranted(key, token, () -> shown.tenure != null && shown.tenure.isInForce());
+        shown.isHeld = isHeld;
+        shown.hide = tokens.onGranted(key, token, () -> shown.isHeld.getAsBoolean());
         byRequest.put(request, shown);
     }
 
-    /** All locks that are still granted are held in this tenure too. */
-    void confirm(final Caller.Tenure tenure) {
-        byRequest.values().forEach(shown -> shown.tenure = tenure);
+    /** All locks that are still granted are held for as long as this condition holds. */
+    void confirm(final BooleanSupplier isHeld) {
+        byRequest.values().forEach(shown -> shown.isHeld = isHeld);
     }
 
     /** The lock is lost, or is about to pass on. */

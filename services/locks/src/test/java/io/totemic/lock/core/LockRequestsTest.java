@@ -13,6 +13,7 @@ import io.totemic.lock.core.LockEffect.TellGranted;
 import io.totemic.lock.core.LockEffect.TellLost;
 import io.totemic.lock.core.LockEffect.TellReleased;
 import io.totemic.lock.core.LockEffect.TellSuspended;
+import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -26,8 +27,8 @@ final class LockRequestsTest {
     private static final Owner OTHER = new Owner(new GroupMember(NodeId.of(2), 1), 1);
     private static final Place TOKEN = new Place(1, 5);
 
-    private final LockRequests requests = new LockRequests();
     private final Effects<LockEffect> effects = new Effects<>();
+    private LockRequests requests = new LockRequests(Resumption.SAME_TOKEN);
     private LockState held;
     private long request;
 
@@ -88,6 +89,26 @@ final class LockRequestsTest {
 
         requests.onState(held, Place.NONE, SELF, effects);
         expect(new TellGranted(request, TOKEN));
+    }
+
+    @Test
+    void shouldGoOnWithThePlaceOfTheLastChangeIfItNeedsAGreaterToken() {
+        requests = new LockRequests(Resumption.GREATER_TOKEN);
+        acquire();
+        grant();
+        requests.onSuspended(effects);
+        effects.clear();
+        final Place later = new Place(1, 6);
+
+        requests.onState(held, later, SELF, effects);
+        expect(new TellGranted(request, later));
+        requests.onSuspended(effects);
+        effects.clear();
+
+        requests.onState(held, later, SELF, effects);
+        expect(new Ask(request, Request.ADVANCE));
+        requests.onState(held, new Place(1, 7), SELF, effects);
+        expect(new TellGranted(request, new Place(1, 7)));
     }
 
     @Test

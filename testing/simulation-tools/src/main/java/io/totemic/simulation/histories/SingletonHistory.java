@@ -142,7 +142,7 @@ final class SingletonHistory implements History {
 
     private void started(final NodeId node, final Place token) {
         starts++;
-        if (token.compareTo(lastToken) < 0 || (token.equals(lastToken) && !node.equals(lastNode))) {
+        if (token.compareTo(lastToken) <= 0) {
             mistakes.add("Fencing: node " + node + " starts with token " + token + " after node " + lastNode + " had "
                     + lastToken);
         }
