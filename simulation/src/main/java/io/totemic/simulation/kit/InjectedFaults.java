@@ -108,28 +108,31 @@ final class InjectedFaults {
         final Scenario drawn = profile.scenario(seed, cluster.all().size(), duration.toNanos());
         final List<Step> steps = new ArrayList<>(drawn.schedule().steps());
         // Users have members of their own.
-        steps.removeIf(step -> step.action().isOfMember());
+        steps.removeIf(step -> step.action().isOfMember() || !isSurvivable(step.action(), profile));
         if (!hasThreads) {
             return drawn.with(new Schedule(steps));
         }
-        steps.removeIf(step -> !concernsApplications(step.action()));
+        steps.removeIf(step -> isTraffic(step.action()));
         return aimed(drawn.with(new Schedule(steps)), new SplittableRandom(seed));
     }
 
     /**
-     * An application makes its own traffic, and runs on one build. Totemic keeps its promises only while a majority
-     * keeps its disks.
+     * Totemic keeps its promises only while a majority keeps its disks. A node of an older build would keep durable
+     * states from serving even after the faults, so only the profile that is about builds may start one.
      */
-    private boolean concernsApplications(final Action action) {
+    private boolean isSurvivable(final Action action, final FaultProfile profile) {
         if (action instanceof Action.LoseDisk lose) {
             if (withLostDisks.size() < (cluster.all().size() - 1) / 2) {
                 withLostDisks.add(lose.node());
             }
             return withLostDisks.contains(lose.node());
         }
-        return !(action instanceof Action.Send
-                || action instanceof Action.LeaveGroup
-                || action instanceof Action.Build);
+        return !(action instanceof Action.Build) || profile.equals(FaultProfile.UPGRADE);
+    }
+
+    /** An application with threads makes its own traffic. */
+    private static boolean isTraffic(final Action action) {
+        return action instanceof Action.Send || action instanceof Action.LeaveGroup;
     }
 
     /** Code takes no virtual time between two calls, so a fault at a random time would never fall there. */

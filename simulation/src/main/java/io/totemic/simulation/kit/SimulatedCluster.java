@@ -392,7 +392,7 @@ public final class SimulatedCluster {
      * Each call draws other faults. Settings that the profile would change in corosync.conf are left alone.
      *
      * <p>If the test has started threads, every other seed takes out one node at a time, until the others have taken
-     * over. If it has not, there is traffic in a group of the simulation.
+     * over. If it has not, there is traffic in a group of the simulation. Only a minority ever loses its disks.
      */
     public SimulatedCluster injectFaults(final FaultProfile profile, final Duration duration) {
         faults.inject(
