@@ -243,7 +243,10 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
 
     private Optional<HttpResponse> denialOf(final HttpRequest request, final boolean hasToken) {
         if (gateway.isEmpty()) {
-            return error(StatusCodes.FORBIDDEN, "this node admits no clients: start it with --client-token-file");
+            return error(
+                    StatusCodes.FORBIDDEN,
+                    "this node admits no clients: start it with --client-token-file, or in an application with"
+                            + " totemic.http.client-token-file (Spring) or withClientTokenFile");
         }
         if (!Credentials.isPrivate(request)) {
             return error(StatusCodes.FORBIDDEN, "clients on other hosts must use HTTPS");

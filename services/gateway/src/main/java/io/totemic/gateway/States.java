@@ -229,7 +229,8 @@ final class States {
             question.refuse(
                     Refusal.STATE_NOT_OPEN,
                     call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
-                            + call.state().kind().noun() + " in its application");
+                            + call.state().kind().noun()
+                            + " in its application, or set totemic.keep: yes in the corosync.conf of a daemon");
         } else if (question.mayCreate() || delay.isPresent()) {
             question.refuse(
                     Refusal.STATE_NOT_SERVING,
