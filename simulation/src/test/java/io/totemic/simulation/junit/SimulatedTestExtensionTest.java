@@ -17,6 +17,7 @@ import io.totemic.simulation.kit.SimulationFailure;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.EngineTestKit;
 import org.junit.platform.testkit.engine.Events;
@@ -108,6 +109,8 @@ final class SimulatedTestExtensionTest {
     }
 
     @Test
+    @Tag("full")
+    @Tag("virtual")
     void shouldNoticeAnActorWithoutEnd() {
         assertFailedWith(run("goesRoundInCircles"), text -> text.contains("does not come to rest"));
     }

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** One tenant takes all that it can get of what the clients of a keeper share, and another one is still served. */
 final class TenantsTest {
@@ -139,6 +140,8 @@ final class TenantsTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @Tag("full")
+    @Tag("virtual")
     void shouldKeepMapsForOthers(final SimulatedCluster given) {
         start(given);
         for (final Rights each : List.of(GREEDY, MODEST)) {
