@@ -11,8 +11,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * With sbd, Pacemaker takes a lost host for reset after a fixed time. That time must allow for {@code totemic.silence},
- * under which a majority excludes a node long before the node itself finds that it has no quorum.
+ * With sbd, Pacemaker assumes after a fixed time that a lost host has reset itself. That time must allow for
+ * {@code totemic.silence}, under which a majority excludes a node long before the node finds that it has no quorum.
  */
 final class SelfFencing {
 

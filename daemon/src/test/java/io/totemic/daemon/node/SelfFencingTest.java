@@ -11,39 +11,22 @@ import io.totemic.config.TotemConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class SelfFencingTest {
 
     private static TotemConfig withSilence(final int silenceMs) {
-        return ClusterConfig.fromText("""
-                totem {
-                    version: 2
-                    cluster_name: test
-                    secauth: off
-                }
-                totemic {
-                    silence: %d
-                }
-                quorum {
-                    provider: corosync_votequorum
-                }
-                nodelist {
-                    node {
-                        nodeid: 1
-                        ring0_addr: 127.0.0.1
-                    }
-                    node {
-                        nodeid: 2
-                        ring0_addr: 127.0.0.2
-                    }
-                    node {
-                        nodeid: 3
-                        ring0_addr: 127.0.0.3
-                    }
-                }
-                """.formatted(silenceMs)).totem();
+        final String nodes = IntStream.rangeClosed(1, 3)
+                .mapToObj(id -> "node {\nnodeid: " + id + "\nring0_addr: 127.0.0." + id + "\n}\n")
+                .collect(Collectors.joining());
+        return ClusterConfig.fromText("totem {\nversion: 2\ncluster_name: test\nsecauth: off\n}\n"
+                        + "totemic {\nsilence: " + silenceMs + "\n}\n"
+                        + "quorum {\nprovider: corosync_votequorum\n}\n"
+                        + "nodelist {\n" + nodes + "}\n")
+                .totem();
     }
 
     @Test
