@@ -48,10 +48,13 @@ final class RoundsPlayer {
             "flood",
             "short of memory",
             "call",
-            "depart");
+            "depart",
+            "a tick",
+            "the time limit");
 
     private static final int SELF = 2;
     private static final int HELD_BYTES_MAX = 100;
+    private static final long TICK_NS = 1_000_000_000;
     private static final ClusterId CLUSTER = new ClusterId(7);
     private static final ReplicaSet ALL_NODES = new ReplicaSet(CLUSTER, List.of(nodes(1, 2, 3)));
 
@@ -172,9 +175,19 @@ final class RoundsPlayer {
             case "short of memory" -> core.onShortOfMemory(effects);
             case "call" -> core.onExecute(2, new byte[1], effects);
             case "depart" -> core.onDepart(effects);
+            case "a tick" -> letTicksPass(1);
+            case "the time limit" -> letTicksPass(Deadlines.TICKS_PER_LIMIT);
             default -> throw new IllegalArgumentException("there is no input " + input);
         }
         settle();
+    }
+
+    /** Like the actor, this ticks only while the replica says that it waits. */
+    private void letTicksPass(final int ticks) {
+        for (int tick = 1; tick <= ticks && core.isWaiting(); tick++) {
+            core.onTick(tick * TICK_NS, Deadlines.TICKS_PER_LIMIT * TICK_NS, ReplicaMessage.Troubles.NONE, effects);
+            settle();
+        }
     }
 
     private static ReplicaMessage command(final long request) {
@@ -262,10 +275,16 @@ final class RoundsPlayer {
         }
     }
 
+    private static String describe(final ReplicaMessage message) {
+        return message instanceof ReplicaMessage.Overdue overdue
+                ? "Overdue " + overdue.awaited().stream().map(GroupMember::node).toList()
+                : message.getClass().getSimpleName();
+    }
+
     /** Notes the effects that others can see, and answers those that await an answer. */
     private void note(final ReplicaEffect effect) {
         if (effect instanceof ReplicaEffect.Multicast sent) {
-            seen.add("send " + sent.message().getClass().getSimpleName());
+            seen.add("send " + describe(sent.message()));
             ownReport = sent.message() instanceof ReplicaMessage.Tell tell ? tell : ownReport;
             due.add(() -> core.onSendResult(SendResult.Accepted.INSTANCE, effects));
         } else if (effect instanceof StateEffect.Apply apply) {
