@@ -26,11 +26,11 @@ import java.util.function.IntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures all that {@code docs/reference/benchmarks.md} shows. */
+/** Measures messages, maps and outages beside the peers, for {@code docs/reference/benchmarks.md}. */
 @Command(
         name = "all",
         description =
-                "Measures all tables of docs/reference/benchmarks.md, and draws its plot. Needs root, an idle machine,"
+                "Measures messages, maps and outages beside the peers, and draws a plot. Needs root, an idle machine,"
                         + " and Debian's corosync, libcpg-dev, gcc, etcd-server and gnuplot-nox.")
 final class AllCommand extends Scenario {
     private enum Part {
