@@ -148,6 +148,10 @@ public final class Traffic {
     public void claimDelivered(final Collection<Integer> ofWriters, final Collection<Integer> members)
             throws InterruptedException {
         final Map<Integer, Long> sent = stop(ofWriters);
+        if (sent.isEmpty()) {
+            // None of these nodes was writing, so a claim could not fail.
+            return;
+        }
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(DRAIN_LIMIT_S);
         String missing = missing(sent, members);
         while (!missing.isEmpty() && System.nanoTime() - endNs < 0) {
