@@ -43,6 +43,9 @@ final class ReplicaReport {
     private Optional<String> obstacle = Optional.empty();
     private String diskTrouble = "";
     private boolean isSecondary;
+    /** A warning has said that this replica does not serve, so its recovery is no routine. */
+    private boolean hasWarned;
+
     private NodeSet replicas = NodeSet.EMPTY;
     private List<SickNode> sick = List.of();
 
@@ -105,7 +108,7 @@ final class ReplicaReport {
         }
         final Optional<String> found = openers.obstacleAmong(awaited);
         if (found.isPresent() && !found.equals(obstacle)) {
-            REPLICA.warn("{}: refusing commands, {}", group, found.get());
+            logNotServing(Level.WARN, "refusing commands", found.get());
         }
         obstacle = found;
         resources.registration().onlyKeepers(core.hasOnlyKeepers());
@@ -128,18 +131,25 @@ final class ReplicaReport {
         updateReadiness();
         final String reason = reason();
         switch (standing) {
-            case SERVING -> REPLICA.atLevel(NodeLoggers.routine()).log("{}: serving on ring {}", group, core.ring());
+            case SERVING -> {
+                REPLICA.atLevel(hasWarned ? Level.INFO : NodeLoggers.routine())
+                        .log("{}: serving on ring {}", group, core.ring());
+                hasWarned = false;
+            }
             case CATCHING_UP ->
-                REPLICA.atLevel(core.rounds().isBesideOlderBuild() ? Level.WARN : Level.DEBUG)
-                        .log("{}: catching up, {}", group, reason);
+                logNotServing(core.rounds().isBesideOlderBuild() ? Level.WARN : Level.DEBUG, "catching up", reason);
             case FORGOTTEN -> {
-                REPLICA.atLevel(isFirstStart() || isDormant() ? NodeLoggers.routine() : Level.WARN)
-                        .log("{}: refusing commands, {}", group, reason);
+                final boolean isRoutine = isFirstStart() || isDormant();
+                logNotServing(isRoutine ? NodeLoggers.routine() : Level.WARN, "refusing commands", reason);
                 resources.services().readmit();
             }
-            case BETWEEN_RINGS, SUSPENDED ->
-                REPLICA.atLevel(NodeLoggers.routine()).log("{}: suspended, {}", group, reason);
+            case BETWEEN_RINGS, SUSPENDED -> logNotServing(NodeLoggers.routine(), "suspended", reason);
         }
+    }
+
+    private void logNotServing(final Level level, final String what, final String reason) {
+        hasWarned |= level == Level.WARN;
+        REPLICA.atLevel(level).log("{}: {}, {}", group, what, reason);
     }
 
     /** A finding is said again after each change of the members, so none is withdrawn until they have agreed. */
