@@ -50,6 +50,8 @@ final class KeptSite extends Cluster {
                         : Commands.java(
                                 CountingApplication.class.getName(),
                                 "--logging.file.name=node-" + node + ".log",
+                                // An application logs the standing of a healthy replica only at this level.
+                                "--logging.level.totemic.REPLICA=debug",
                                 "--totemic.name=bench",
                                 "--totemic.key=" + CorosyncConf.KEY,
                                 "--totemic.self=" + hosts.address(node),
