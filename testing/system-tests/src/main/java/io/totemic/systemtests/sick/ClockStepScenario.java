@@ -58,7 +58,7 @@ public final class ClockStepScenario extends SickScenario {
                 TimeUnit.SECONDS.sleep(4);
                 claimClockAndAges(ring, next);
             }
-            claimNotLogged(ring, 1, "Aeron");
+            claimAeronUntroubled(ring);
             claimNotLogged(ring, 1, "FATAL");
             traffic.claimDelivered();
             report().claim(ring.formations() == formations, "the ring has stayed");
@@ -78,6 +78,13 @@ public final class ClockStepScenario extends SickScenario {
         final String status = status(ring, 1);
         final boolean holds = status.matches(".* up for [1-9][0-9]? (s|min), this node.*");
         report().claim(holds, "node 1 is up for seconds or minutes%s", holds ? "" : ", but: " + status);
+    }
+
+    private void claimAeronUntroubled(final Ring ring) {
+        final List<String> complaints = ring.process(1).log().stream()
+                .filter(line -> line.contains("Aeron") && !line.endsWith("Initializing transport (Aeron UDP)."))
+                .toList();
+        report().claim(complaints.isEmpty(), "node 1 logs no trouble with Aeron: %s", complaints);
     }
 
     private static void set(final Path file, final Duration offset) throws IOException {
