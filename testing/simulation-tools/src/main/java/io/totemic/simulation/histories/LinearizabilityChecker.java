@@ -101,7 +101,7 @@ public final class LinearizabilityChecker<S, I, O> {
         /** Whether there is an order; null if the search was given up. */
         Boolean run() {
             final ArrayDeque<Frame<S>> stack = new ArrayDeque<>();
-            stack.push(new Frame<>(model.initialState(), 0, -1, candidates()));
+            stack.push(new Frame<>(model.initialState(), 0, -1, candidates(model.initialState())));
             while (!stack.isEmpty()) {
                 final Frame<S> frame = stack.peek();
                 if (doneAnswered == answered) {
@@ -148,7 +148,7 @@ public final class LinearizabilityChecker<S, I, O> {
                 return null;
             }
             doneAnswered += operation.isAnswered() ? 1 : 0;
-            return new Frame<>(state, succession, candidate, candidates());
+            return new Frame<>(state, succession, candidate, candidates(state));
         }
 
         /** Returns false if this position was tried before with at least the same unanswered operations to spare. */
@@ -179,9 +179,10 @@ public final class LinearizabilityChecker<S, I, O> {
 
         /**
          * The operations that may come next: those that were called before any open one was answered. Answered ones
-         * come first.
+         * come first, and among them those that leave this state as it is. If a write went ahead of a read of this
+         * state, the search would return to that read only after it has tried all orders of what overlaps with it.
          */
-        private List<Integer> candidates() {
+        private List<Integer> candidates(final S state) {
             firstOpen = done.nextClearBit(firstOpen);
             long firstAnswerNs = Operation.NEVER;
             final List<Integer> open = new ArrayList<>();
@@ -196,9 +197,14 @@ public final class LinearizabilityChecker<S, I, O> {
             }
             final long limitNs = firstAnswerNs;
             open.removeIf(i -> operations.get(i).calledNs() > limitNs);
-            open.sort(Comparator.comparingLong(i -> operations.get(i).answeredNs()));
+            open.sort(Comparator.comparing((Integer i) -> changes(i, state))
+                    .thenComparingLong(i -> operations.get(i).answeredNs()));
             open.addAll(unanswered);
             return open;
+        }
+
+        private boolean changes(final int operation, final S state) {
+            return !model.next(state, operations.get(operation).input()).equals(state);
         }
 
         String mistake() {

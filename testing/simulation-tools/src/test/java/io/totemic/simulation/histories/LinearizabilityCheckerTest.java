@@ -71,6 +71,27 @@ final class LinearizabilityCheckerTest {
         });
     }
 
+    /** The search gave up on seed 53438614169 of large-map, where the functions of a round are answered together. */
+    @Test
+    void shouldFindThePlaceOfASlowReadAmongManyOverlappingCalls() {
+        answered(0, 10, PUT, 0, 5, 0);
+        answered(0, 30, GET, 0, 0, 0);
+        for (int reader = 0; reader < 24; reader++) {
+            answered(0, 20, GET, 0, 0, 5);
+        }
+
+        assertThat(mistake()).isNull();
+    }
+
+    @Test
+    void shouldTakeAWriteLaterThatWouldChangeNothingNow() {
+        answered(0, 100, PUT, 0, 0, 5);
+        answered(10, 20, PUT, 0, 5, 0);
+        answered(30, 40, GET, 0, 0, 0);
+
+        assertThat(mistake()).isNull();
+    }
+
     @Test
     void shouldTakeAnUnansweredOperationLateOrNever() {
         history.add(Operation.unanswered("a", 0, new Change(0, PUT, 0, 5)));
