@@ -11,7 +11,8 @@ import java.util.List;
 
 /**
  * Decides which missing frames a node requests: those that were missing on {@code miss_count_const} token visits and
- * for at least a millisecond. The same has to pass again before a request is repeated.
+ * for at least a millisecond. The same has to pass again before a request is repeated, except on a congested ring
+ * whose token is slow.
  *
  * <p>Source: paper section 4.3. The minimum time is ours, because on a fast ring five visits pass while a frame is
  * still on its way.
@@ -23,6 +24,12 @@ final class RetransmitRequests {
      * missing for long enough.
      */
     static final int WATCHED_MAX = 6 * OrfToken.RETRANSMIT_ENTRIES_MAX;
+
+    /**
+     * Under congestion a frame needs many requests. If the token has come round and this time has passed, the answer to
+     * the last one is lost, and waiting for more visits would only leave the path unused.
+     */
+    static final long LOST_ANSWER_NS = 100_000_000L;
 
     /** A frame that is missing. */
     private static final class Miss {
@@ -65,9 +72,7 @@ final class RetransmitRequests {
         boolean isRepeated = false;
         for (final Miss miss : misses) {
             miss.visits++;
-            if (miss.visits < missCountConst
-                    || nowNs - miss.sinceNs < TotemSettings.MISS_TIME_NS
-                    || requests.isFull()) {
+            if (!isDue(miss, isCongested, nowNs) || requests.isFull()) {
                 continue;
             }
             final long standing = requests.piecesOf(miss.seq);
@@ -89,6 +94,12 @@ final class RetransmitRequests {
             miss.sinceNs = nowNs;
         }
         return isRepeated;
+    }
+
+    private boolean isDue(final Miss miss, final boolean isCongested, final long nowNs) {
+        final long waitedNs = nowNs - miss.sinceNs;
+        return (miss.visits >= missCountConst && waitedNs >= TotemSettings.MISS_TIME_NS)
+                || (isCongested && miss.wasRequested && waitedNs >= LOST_ANSWER_NS);
     }
 
     private List<Miss> findMisses(final int tokenSeq, final long nowNs) {

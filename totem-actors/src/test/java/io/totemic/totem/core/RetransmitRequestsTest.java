@@ -43,6 +43,26 @@ class RetransmitRequestsTest {
     }
 
     @Test
+    void shouldAskAgainAtTheNextVisitOfASlowTokenOnlyUnderCongestion() {
+        queue.put(frame(OLD, 1, 2));
+        for (int visit = 0; visit < MISS_COUNT - 1; visit++) {
+            assertThat(asksAfter(RetransmitRequests.LOST_ANSWER_NS, true)).isFalse();
+        }
+        assertThat(asksAfter(RetransmitRequests.LOST_ANSWER_NS, true)).isTrue();
+
+        assertThat(asksAfter(RetransmitRequests.LOST_ANSWER_NS, true)).isTrue();
+        assertThat(asksAfter(RetransmitRequests.LOST_ANSWER_NS - 1, true)).isFalse();
+        assertThat(asksAfter(RetransmitRequests.LOST_ANSWER_NS, false)).isFalse();
+    }
+
+    private boolean asksAfter(final long rotationNs, final boolean isCongested) {
+        nowNs += rotationNs;
+        final RequestList list = new RequestList();
+        requests.add(list, 2, isCongested, nowNs);
+        return list.size() > 0;
+    }
+
+    @Test
     void shouldNotDoubleARequestThatStands() {
         queue.put(frame(OLD, 1, 3));
         for (int visit = 0; visit < MISS_COUNT; visit++) {

@@ -123,6 +123,27 @@ class CongestionTest {
         cluster.expectMembers(nodes(1, 3), 1, 3);
     }
 
+    /**
+     * The faults and the deadline of seed 973146538086 of sick-pairs. Node 3 waited five rotations of 260 ms before it
+     * asked for a frame again, so it fell far behind, and the recovery of the next ring took 18 s.
+     */
+    @SimulatedTest(nodes = 6, seeds = 2, totem = "totemic.silence: 900")
+    void shouldAdmitAHealthyNodeWhileAFullPortIsOnASlowRing(final SimulatedCluster given) {
+        cluster = given;
+        maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "orders", MapSettings.ofDurable(String.class, String.class)));
+        cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
+        cluster.congest(3, PortConditions.slow(127, 55 * 1024).filledTo(124))
+                .degrade(nodes(5), nodes(1, 2, 3, 4, 6), LinkConditions.CALM.delaying(255_000_000L, 500_000L));
+        final var unused = maps.on(1).put("long", LONG_VALUE.repeat(2));
+        cluster.runFor(Duration.ofSeconds(9)).kill(6).runFor(Duration.ofMillis(2_760));
+
+        cluster.start(6);
+
+        cluster.await(maps.on(6).put("short", ""), Duration.ofMillis(22_810));
+        cluster.expectMembers(cluster.all(), 1, 2, 4, 6).heal();
+    }
+
     @SimulatedTest(
             nodes = 3,
             seeds = 1,
