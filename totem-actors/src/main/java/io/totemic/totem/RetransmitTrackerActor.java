@@ -7,6 +7,8 @@ package io.totemic.totem;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.membership.RingControl;
+import io.totemic.protocol.Alarm;
+import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingTime;
@@ -37,6 +39,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     private final RingProbe probe;
     private final RetransmitTracker core;
     private final ReadFences fences;
+    private final Alarm alarm;
     private final Effects<TrackerEffect> effects = new Effects<>();
     private ActorRef<MembershipActor.Command> membership;
     private ActorRef<HolderCommand> holder;
@@ -61,6 +64,9 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
         this.probe = probe;
         core = new RetransmitTracker(settings);
         fences = new ReadFences(core);
+
+        final ActorRef<ProtocolMessage> self = context.getSelf();
+        alarm = time.alarm(() -> self.tell(new TrackerCommand.RepairsDue()));
     }
 
     @Override
@@ -69,7 +75,11 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                 .onMessage(TrackerCommand.FramesReceived.class, this::onFrames)
                 .onMessage(TrackerCommand.TokenReceived.class, m -> {
                     core.onToken(m.token(), time.nowNs(), effects);
-                    return applied();
+                    return paced();
+                })
+                .onMessage(TrackerCommand.RepairsDue.class, m -> {
+                    core.onRepairsDue(time.nowNs(), effects);
+                    return paced();
                 })
                 .onMessage(TrackerCommand.Originated.class, m -> {
                     core.onOriginated(m.ringId(), m.frames(), time.nowNs(), effects);
@@ -152,6 +162,13 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                 core.retransmittedFrames(),
                 core.requestedFrames(),
                 core.timesSlow());
+    }
+
+    private Behavior<ProtocolMessage> paced() {
+        if (core.repairsDueNs() != Deadlines.NONE) {
+            alarm.set(core.repairsDueNs());
+        }
+        return applied();
     }
 
     private Behavior<ProtocolMessage> applied() {

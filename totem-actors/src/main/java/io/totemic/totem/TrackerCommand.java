@@ -44,6 +44,9 @@ public sealed interface TrackerCommand extends ProtocolMessage {
     /** From the sequencer: frames that it has numbered, and that are still to be sent. */
     record Numbered(List<RegularMessage> frames) implements TrackerCommand {}
 
+    /** From the tracker's own alarm: the next paced repairs are to be sent. */
+    record RepairsDue() implements TrackerCommand {}
+
     /** From the sequencer, to be counted. */
     record ForwardDropped() implements TrackerCommand {}
 

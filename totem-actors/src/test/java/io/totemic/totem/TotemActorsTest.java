@@ -144,6 +144,7 @@ class TotemActorsTest {
                         new TrackerCommand.FramesReceived(List.of(frame(1))),
                         new TrackerCommand.Numbered(List.of(frame(2))),
                         new TrackerCommand.ForwardDropped(),
+                        new TrackerCommand.RepairsDue(),
                         new TrackerCommand.PieceReceived(new Piece(frame(1), 0, frame(1).payload().length)),
                         new TrackerCommand.ReceiptReceived(new Receipt(SELF, RING, 2, 2)),
                         new TrackerCommand.OpenForwards(List.of()),

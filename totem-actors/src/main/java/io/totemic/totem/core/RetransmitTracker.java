@@ -57,6 +57,7 @@ public final class RetransmitTracker {
     private final TokenDelayWatch tokenDelays;
     private final List<Forward> openForwards = new ArrayList<>();
     private final FrameLimit frameLimit = new FrameLimit();
+    private final RepairPacer pacer = new RepairPacer();
     private Mode mode = Mode.SUSPENDED;
     private RingFrames installed;
     private RingFrames recovering;
@@ -153,7 +154,8 @@ public final class RetransmitTracker {
         }
         wasReserved = token.isReserved();
         tokenDelays.onToken(token.ringId(), settings.timers().tokenNs(), nowNs, out);
-        retransmit(outcome.served(), out);
+        retransmittedFrames += outcome.served().countedFrames();
+        pacer.onToken(outcome.served(), token.congestion().isPresent(), nowNs, out);
         final TokenArrival arrival = outcome.arrival();
         requestedFrames += outcome.requested();
         if (frameLimit.takeWarning(arrival.hasNewPieces(), nowNs)) {
@@ -168,14 +170,14 @@ public final class RetransmitTracker {
         }
     }
 
-    private void retransmit(final Retransmission served, final Effects<TrackerEffect> out) {
-        retransmittedFrames += served.countedFrames();
-        if (!served.frames().isEmpty()) {
-            out.add(new TrackerEffect.Retransmit(served.frames()));
-        }
-        if (!served.pieces().isEmpty()) {
-            out.add(new TrackerEffect.RetransmitPieces(served.pieces()));
-        }
+    /** When to call {@link #onRepairsDue}; {@code Deadlines.NONE} if no repair waits. Only a token brings it forward. */
+    public long repairsDueNs() {
+        return pacer.dueNs();
+    }
+
+    /** Sends the next of the repairs that are being paced. */
+    public void onRepairsDue(final long nowNs, final Effects<TrackerEffect> out) {
+        pacer.onTime(nowNs, out);
     }
 
     /** A member has acknowledged frames directly. */
@@ -255,6 +257,7 @@ public final class RetransmitTracker {
         if (installed != null) {
             installed.forgetAnnouncedObligations();
         }
+        pacer.cancel();
         mode = Mode.SUSPENDED;
         recovering = null;
         isSealed = false;

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class OpenSeedsTest {
 
     /** By their kinds, which begin with {@code fixed:}. */
-    private static final Map<String, LongFunction<List<String>>> FIXED_SCENARIOS =
-            Map.of("fixed:state-through-a-full-port", StateThroughAFullPort::run);
+    private static final Map<String, LongFunction<List<String>>> FIXED_SCENARIOS = Map.of();
 
     private static void assertStillFails(final OpenSeed open) {
         final Map<String, LongFunction<List<String>>> kinds = new HashMap<>(FIXED_SCENARIOS);

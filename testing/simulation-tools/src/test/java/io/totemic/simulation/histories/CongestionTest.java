@@ -49,9 +49,16 @@ class CongestionTest {
     private ServicePerNode<ReplicatedMap<String, String>> maps;
 
     private void start(final SimulatedCluster given) {
+        start(given, MapSettings.of(String.class, String.class));
+    }
+
+    private void startDurable(final SimulatedCluster given) {
+        start(given, MapSettings.ofDurable(String.class, String.class));
+    }
+
+    private void start(final SimulatedCluster given, final MapSettings<String, String> settings) {
         cluster = given;
-        maps = cluster.openOnEach(
-                node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
+        maps = cluster.openOnEach(node -> ReplicatedMap.open(node, "orders", settings));
         cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
     }
 
@@ -129,10 +136,7 @@ class CongestionTest {
      */
     @SimulatedTest(nodes = 6, seeds = 2, totem = "totemic.silence: 900")
     void shouldAdmitAHealthyNodeWhileAFullPortIsOnASlowRing(final SimulatedCluster given) {
-        cluster = given;
-        maps = cluster.openOnEach(
-                node -> ReplicatedMap.open(node, "orders", MapSettings.ofDurable(String.class, String.class)));
-        cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
+        startDurable(given);
         cluster.congest(3, PortConditions.slow(127, 55 * 1024).filledTo(124))
                 .degrade(nodes(5), nodes(1, 2, 3, 4, 6), LinkConditions.CALM.delaying(255_000_000L, 500_000L));
         final var unused = maps.on(1).put("long", LONG_VALUE.repeat(2));
@@ -142,6 +146,30 @@ class CongestionTest {
 
         cluster.await(maps.on(6).put("short", ""), Duration.ofMillis(22_810));
         cluster.expectMembers(cluster.all(), 1, 2, 4, 6).heal();
+    }
+
+    /**
+     * The restarted node 2 waits while node 3 catches up. The deadline is that of sick-pairs for these timers and this
+     * delay, and repairs in bursts miss it.
+     */
+    @SimulatedTest(
+            nodes = 5,
+            seeds = 2,
+            totem = {TOKEN, COEFFICIENT, LONG_FRAMES, "totemic.silence: 900"})
+    void shouldSendAStateThroughAFullPortOnASlowRing(final SimulatedCluster given) {
+        startDurable(given);
+        cluster.kill(3).await(maps.on(1).put("long", LONG_VALUE.repeat(3)), MINUTE);
+        cluster.congest(3, PortConditions.slow(100, 64 * 1024).filledTo(147))
+                .degrade(nodes(5), nodes(1, 2, 3, 4), LinkConditions.CALM.delaying(250_000_000L, 500_000L));
+        cluster.start(3).awaitOneRing(MINUTE).runFor(Duration.ofSeconds(1));
+
+        cluster.restart(2);
+
+        cluster.runUntil(
+                () -> cluster.view(2).isQuorate()
+                        && cluster.totemic(2).replicas().areServing(),
+                Duration.ofSeconds(32));
+        cluster.expectMembers(cluster.all(), 1, 2, 4).heal();
     }
 
     @SimulatedTest(
