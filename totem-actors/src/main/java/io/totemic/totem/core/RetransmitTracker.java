@@ -170,7 +170,7 @@ public final class RetransmitTracker {
         }
     }
 
-    /** When to call {@link #onRepairsDue}; {@code Deadlines.NONE} if no repair waits. Only a token brings it forward. */
+    /** When to call {@link #onRepairsDue}; {@code Deadlines.NONE} if no repair waits. */
     public long repairsDueNs() {
         return pacer.dueNs();
     }
