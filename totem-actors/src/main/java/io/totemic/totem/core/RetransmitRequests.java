@@ -27,7 +27,7 @@ final class RetransmitRequests {
 
     /**
      * Under congestion a frame needs many requests. If the token has come round and this time has passed, the answer to
-     * the last one is lost, and waiting for more visits would only leave the path unused.
+     * the last one is probably lost, and waiting for more visits would only leave the path unused.
      */
     static final long LOST_ANSWER_NS = 100_000_000L;
 
