@@ -26,7 +26,7 @@ record ClosedSession(Visit.Identity identity) {
     }
 
     /** The last host may still be sending writes, so the locks pass on only when no state takes those any more. */
-    void endInOrder(final List<OpenState> written, final List<OpenState> tables) {
-        final var unused = endIn(written).thenCompose(gone -> endIn(tables));
+    CompletableFuture<Void> endInOrder(final List<OpenState> written, final List<OpenState> tables) {
+        return endIn(written).thenCompose(gone -> endIn(tables));
     }
 }

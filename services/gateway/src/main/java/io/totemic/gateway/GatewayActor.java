@@ -79,6 +79,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private final Watches watches;
     private final Overload overload = new Overload();
     private final RunningCalls running = new RunningCalls();
+    private final Closings closings = new Closings();
     private final Map<StateKind, ClientRequests> types = new LinkedHashMap<>();
     private final StateCalls stateCalls;
     private final Resumptions resumptions;
@@ -184,6 +185,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                 && (dismissal == null || dismissal.over.isDone())
                 && opening.isEmpty()
                 && running.isIdle()
+                && closings.isIdle()
                 && types.values().stream().allMatch(ClientRequests::isIdle)
                 && states.isIdle();
         if (!isIdle && !timers.isTimerActive(TICK)) {
@@ -209,6 +211,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         opening.removeIf(this::tryToMake);
         watches.onTick(NodeServices.of(node).openStates().openings());
         running.onTick(nowNs);
+        closings.onTick(nowNs);
         if (ticks % TICKS_PER_CHECK == 0) {
             NodeServices.of(node)
                     .registry()
@@ -432,7 +435,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         } else if (call instanceof Call.GetLeader get) {
             states.tellLeader(question, get);
         } else if (closed.isPresent()) {
-            question.answer(sessions.close(closed.get(), (Call.CloseSession) call, question.rights()));
+            closings.add(
+                    question, sessions.close(closed.get(), (Call.CloseSession) call, question.rights()), arrivedNs);
         } else {
             makeInSession(question, session, arrivedNs);
         }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -92,20 +94,21 @@ final class Resumptions {
 
     /**
      * The client has closed its session, which may have had its last host elsewhere. The answer sends the client to
-     * another node if the locks cannot pass on now, because a map, queue or topic does not serve here.
+     * another node if the locks cannot pass on now, because a map, queue or topic does not serve here. Otherwise it
+     * comes when the states have ended the session.
      */
-    Answer close(final Visit.Identity identity, final Collection<StateName> names) {
+    CompletionStage<Answer> close(final Visit.Identity identity, final Collection<StateName> names) {
         final Map<Boolean, List<StateName>> areTables =
                 names.stream().collect(Collectors.partitioningBy(StateName::isTable));
         final Answer.Checked written = check(areTables.get(false), false);
-        new ClosedSession(identity)
+        final CompletionStage<Void> ended = new ClosedSession(identity)
                 .endInOrder(
                         open(areTables.get(false)), written.absent().isEmpty() ? open(areTables.get(true)) : List.of());
         return Stream.concat(written.absent().stream(), written.unserved().stream())
                 .findFirst()
-                .<Answer>map(name -> Refusal.STATE_NOT_SERVING.because(
-                        name + " does not serve on this node: close the session through another node"))
-                .orElseGet(Answer.Done::new);
+                .map(name -> CompletableFuture.<Answer>completedStage(Refusal.STATE_NOT_SERVING.because(
+                        name + " does not serve on this node: close the session through another node")))
+                .orElseGet(() -> ended.thenApply(gone -> new Answer.Done()));
     }
 
     /** Those of these states that this node has. */

@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -181,8 +182,8 @@ final class Sessions {
                 cluster.isKnown() ? cluster.toString() : null);
     }
 
-    /** Closes a lasting session in any epoch, even if this node has never had it. */
-    Answer close(final SessionId id, final Call.CloseSession call, final Rights rights) {
+    /** Closes a lasting session in any epoch, even if this node has never had it. "Done" waits for its states. */
+    CompletionStage<Answer> close(final SessionId id, final Call.CloseSession call, final Rights rights) {
         final Visit.Identity identity = id.identity(rights, null);
         final Set<StateName> names = new LinkedHashSet<>(Objects.requireNonNullElse(call.states(), List.of()));
         final ClientSession here = lastingByKey.get(identity.key());
@@ -199,8 +200,10 @@ final class Sessions {
         // All open writes of the session are on this node, which stops them first.
         names.removeAll(visits.states());
         end(here, Visit.Ending.CLOSED);
-        final var unused = new ClosedSession(identity).endIn(parts.resumptions.open(names));
-        return new Answer.Done();
+        return visits.whenGone()
+                .thenCombine(
+                        new ClosedSession(identity).endIn(parts.resumptions.open(names)),
+                        (gone, goneElsewhere) -> new Answer.Done());
     }
 
     void end(final ClientSession session, final Visit.Ending how) {

@@ -174,6 +174,13 @@ final class Visits implements LockScope.Holding {
                 .allMatch(visit -> visit.isHosted() || visit.mayCreate());
     }
 
+    /** Completes when all states have confirmed that the session is closed. */
+    CompletableFuture<Void> whenGone() {
+        return CompletableFuture.allOf(byState.values().stream()
+                .map(attached -> attached.visit.whenGone().toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
     /** No write under a lock of this session is sent any more. */
     void stopWrites() {
         isOver = true;

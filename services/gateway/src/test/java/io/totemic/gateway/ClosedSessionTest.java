@@ -50,18 +50,22 @@ final class ClosedSessionTest {
         final State map = new State(true);
         final State queue = new State(true);
 
-        session.endInOrder(List.of(map, queue), List.of(table));
+        final CompletableFuture<Void> ended = session.endInOrder(List.of(map, queue), List.of(table));
         map.visits.get(0).onGone();
         assertThat(table.visits).isEmpty();
 
         queue.visits.get(0).onGone();
         assertThat(table.visits).singleElement().satisfies(visit -> assertThat(visit.ending())
                 .contains(Visit.Ending.CLOSED));
+        assertThat(ended).isNotDone();
+
+        table.visits.get(0).onGone();
+        assertThat(ended).isCompleted();
     }
 
     @Test
     void shouldNotWaitForAStateThatKnowsNoSessions() {
-        session.endInOrder(List.of(new State(false)), List.of(table));
+        final var unused = session.endInOrder(List.of(new State(false)), List.of(table));
 
         assertThat(table.visits).hasSize(1);
     }

@@ -120,6 +120,25 @@ final class ClientInReachTest {
         });
     }
 
+    /** Seed 416982774880 of the application: the keeper said "done" for a lock table that could not end the session. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1_200, 2_500})
+    void shouldPassAnOfficeOnIfItsClientClosesAtAKeeperWhoseReplicasAreBlocked(final int afterMs) {
+        THREE.check(cluster -> {
+            final SimulatedClient old =
+                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(LONG, 3, 1, 2);
+            lead(cluster, old.totemic());
+            final Election heir = cluster.client(1, 2, 3).totemic().election("chief");
+            cluster.runFor(Duration.ofSeconds(1)).blockReplicas(3).runFor(Duration.ofMillis(afterMs));
+
+            cluster.await(old.totemic().closeAsync(), Duration.ofSeconds(6));
+            old.kill();
+
+            cluster.runFor(SESSION_TIMEOUT);
+            assertThat(heir.isLeader()).isTrue();
+        });
+    }
+
     /**
      * Keeper 1 sees the same in both cases: keeper 2 falls silent and comes back as a new process, and keeper 3 is
      * away. Source: {@code docs/decisions/0150-locks-rely-on-no-disk.md}.
