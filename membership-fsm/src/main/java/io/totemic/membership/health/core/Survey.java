@@ -116,10 +116,11 @@ public final class Survey {
                 .mapToInt(TriedPeer::tolerableLosses)
                 .max()
                 .orElse(0);
+        final NodeSet accused = accusedOfLoss();
         final TreeMap<NodeId, Trial> reports = new TreeMap<>();
         for (final Beacon.Channel channel : Beacon.Channel.values()) {
-            final List<Trial.Note> notes = peers.values().stream()
-                    .map(peer -> peer.note(channel, usualLosses, nowNs))
+            final List<Trial.Note> notes = peers.keySet().stream()
+                    .map(node -> peers.get(node).note(channel, usualLosses, accused.contains(node), nowNs))
                     .toList();
             reports.put(self, trial(channel, notes, 0, nowNs));
             out.add(reports.get(self));
@@ -129,6 +130,16 @@ public final class Survey {
             blame.onRound(reports, timers.distantNs() / PeerHealth.NS_PER_MS);
         }
         return roundNs;
+    }
+
+    /** The peers that another member finds lossy. None if the port of this node may be what loses their trials here. */
+    private NodeSet accusedOfLoss() {
+        if (peers.values().stream().noneMatch(TriedPeer::isLossless)) {
+            return NodeSet.EMPTY;
+        }
+        return NodeSet.copyOf(peers.keySet().stream()
+                .filter(node -> peers.values().stream().anyMatch(witness -> witness.findsLossy(node)))
+                .toList());
     }
 
     private boolean isLongTrialDue() {

@@ -25,6 +25,12 @@ final class TriedPeer {
     /** Of the last 32 trials. Chance rarely reaches this at a loss of 15 %, and mostly does from 50 % on. */
     private static final int LOSSY = 12;
 
+    /** So many lost trials suffice if another member has already found the peer lossy. */
+    private static final int LOSSY_IF_ACCUSED = 4;
+
+    /** A lossy path is reported only if it loses so many times more than each path that is not. */
+    private static final int LOSSY_FACTOR = 3;
+
     /** A longer run of lost trials counts as this many, so that an outage does not look like loss afterwards. */
     private static final int LOST_PER_RUN_MAX = 2;
 
@@ -110,8 +116,9 @@ final class TriedPeer {
      * What to say of the peer in a trial on this stream.
      *
      * @param usualLosses the most {@link #tolerableLosses} of any peer
+     * @param isAccused whether another member finds the peer lossy, and the port of this node is known to be sound
      */
-    Trial.Note note(final Beacon.Channel channel, final int usualLosses, final long nowNs) {
+    Trial.Note note(final Beacon.Channel channel, final int usualLosses, final boolean isAccused, final long nowNs) {
         final Stream stream = streams.get(channel);
         final long heldMs = stream.isHeard ? (nowNs - stream.receivedNs) / PeerHealth.NS_PER_MS : -1;
         return new Trial.Note(
@@ -119,7 +126,7 @@ final class TriedPeer {
                 stream.stampMs,
                 heldMs > Integer.MAX_VALUE ? -1 : (int) heldMs,
                 lostLongTrials() > 0,
-                fault(usualLosses));
+                fault(usualLosses, isAccused));
     }
 
     private int lostLongTrials() {
@@ -139,16 +146,30 @@ final class TriedPeer {
         return losses() < LOSSY ? losses() : 0;
     }
 
-    private Optional<Symptom> fault(final int usualLosses) {
+    /** Whether none of the last trials was lost. */
+    boolean isLossless() {
+        return losses() == 0;
+    }
+
+    /** Whether the peer has recently said that it loses many trials of this node. */
+    boolean findsLossy(final NodeId subject) {
+        return noteOn(subject).flatMap(Trial.Note::fault).equals(Optional.of(Symptom.LOSSY));
+    }
+
+    private Optional<Symptom> fault(final int usualLosses, final boolean isAccused) {
         for (final Map.Entry<Beacon.Channel, Stream> each : streams.entrySet()) {
             if (each.getValue().silentRounds > SILENT_ROUNDS_MAX) {
                 return Optional.of(PeerHealth.lossOn(each.getKey()));
             }
         }
+        if (isAccused && losses() >= LOSSY_IF_ACCUSED) {
+            // Otherwise the first receiver at which the losses pass the limit by chance would share the blame.
+            return Optional.of(Symptom.LOSSY);
+        }
         if (losses() >= LOSSY) {
             // If another path is nearly as bad, the port of this node is busy. To report only the path that has passed
             // the limit first would put half of the blame on a healthy peer.
-            return 2 * losses() > 3 * usualLosses ? Optional.of(Symptom.LOSSY) : Optional.empty();
+            return losses() > LOSSY_FACTOR * usualLosses ? Optional.of(Symptom.LOSSY) : Optional.empty();
         }
         return lostLongTrials() >= LONG_TRIALS_LOST_MAX ? Optional.of(Symptom.DATA_LOST) : Optional.empty();
     }

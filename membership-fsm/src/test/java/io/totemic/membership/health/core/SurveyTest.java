@@ -141,6 +141,37 @@ final class SurveyTest {
     }
 
     @Test
+    void shouldNotBlameTheSenderThatLosesTwiceAsMuchAsAnotherAtABusyPort() {
+        isLost = (trial, target) ->
+                target.equals(THREE) && (trial.sender().equals(ONE) ? trial.round() % 5 < 2 : trial.round() % 5 == 0);
+        run(60);
+
+        assertThat(everNamed).isEmpty();
+    }
+
+    /** Seed 894742013073 of the sick nodes: the losses had passed the limit at only one of the receivers. */
+    @Test
+    void shouldNotBlameTheReceiverThatMissesMoreOfALossySenderThanAnother() {
+        isLost = (trial, target) -> trial.sender().equals(TWO) && trial.round() % 5 < (target.equals(ONE) ? 2 : 1);
+        run(60);
+
+        expectOnly(Symptom.LOSSY, TWO);
+
+        isLost = (trial, target) -> false;
+        run(32);
+
+        surveys.values().forEach(survey -> assertThat(survey.sickNodes()).isEmpty());
+    }
+
+    @Test
+    void shouldNameBothEndsOfTheOnlyPathThatLosesTrials() {
+        isLost = (trial, target) -> trial.sender().equals(TWO) && target.equals(ONE) && trial.round() % 2 == 0;
+        run(60);
+
+        expectOnly(Symptom.LOSSY, ONE, TWO);
+    }
+
+    @Test
     void shouldRepeatALostLongTrialAndSlowDownOnceThePathIsKnownToFail() {
         isLost = (trial, target) -> trial.sender().equals(TWO) && trial.isLong();
         run(20);
