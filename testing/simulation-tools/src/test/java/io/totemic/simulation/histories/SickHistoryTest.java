@@ -175,6 +175,12 @@ class SickHistoryTest {
         assertThat(violationsOf(9, 25)).isEmpty();
     }
 
+    /** Only one receiver had lost enough trials of a lossy sender, and was called sick together with it. */
+    @Test
+    void shouldNameALossySenderAlone() {
+        assertThat(violationsOf(894742013073L, 1)).isEmpty();
+    }
+
     private static List<String> violationsOf(final long from, final int seeds) {
         return violationsOf(HistoryKind.SICK, from, seeds);
     }
