@@ -67,6 +67,7 @@ public final class SimulatedCluster {
     /** How long a healthy cluster has after the test to end the wait of a thread. */
     private static final Duration LAST_WAIT = Duration.ofMinutes(1);
 
+    private static final String ONE_RING = "all nodes that are up are one ring";
     private static final long PAUSE_NOTICED_NS = 100_000_000L;
     private static final long PROLONGATION_NOTICED_NS = 1_000_000_000L;
 
@@ -480,6 +481,12 @@ public final class SimulatedCluster {
     public SimulatedCluster awaitOneRing() {
         // A pause that is not over yet can still cause a ban, once the others hear from the node again.
         runUntilOneRing(pausedUntilNs + PAUSE_NOTICED_NS);
+        // A ban for earlier stalls can begin late, when the ring has ceased to need the node.
+        final long knownNs = run.trace().quarantinedUntilNs();
+        runUntil(
+                ONE_RING,
+                () -> isOneRing() || run.trace().quarantinedUntilNs() > knownNs,
+                Duration.ofNanos(run.settleNs()));
         // When a ban ends, it is prolonged if the node has stalled meanwhile, so the limit is taken again after it.
         runUntilOneRing(run.trace().quarantinedUntilNs() + PROLONGATION_NOTICED_NS);
         return awaitOneRing(Duration.ofNanos(run.settleNs()));
@@ -497,7 +504,7 @@ public final class SimulatedCluster {
 
     /** Runs the cluster until all nodes that are up form one ring. */
     public SimulatedCluster awaitOneRing(final Duration atMost) {
-        return runUntil("all nodes that are up are one ring", this::isOneRing, atMost);
+        return runUntil(ONE_RING, this::isOneRing, atMost);
     }
 
     /** Runs the cluster until these nodes, and no others, form one ring. */

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.kit.Seeds;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,15 @@ final class LockHistoryTest {
                         "faults: clock jumps",
                         "rings: into which a minority has merged"))
                 .allSatisfy(what -> assertThat(counts.get(what)).as(what).isPositive());
+    }
+
+    /** The ring had needed a node that stalled, and banned it only two seconds after the last fault. */
+    @Test
+    void shouldAwaitANodeWhoseBanBeginsAfterTheFaults() {
+        Histories.drawn(HistoryKind.LOCK_TABLE_PAUSED, OptionalInt.empty()).run(325102331261L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
     }
 
     @Test
