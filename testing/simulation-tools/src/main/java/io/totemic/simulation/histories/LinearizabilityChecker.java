@@ -18,7 +18,8 @@ import java.util.Objects;
  * which an operation that was answered before another was called comes before it.
  *
  * <p>Operations without an answer may come anywhere after their call, or nowhere. They are what makes the search long,
- * so at first none of them is allowed between two answered ones, then more and more.
+ * so at first none of them is allowed between two answered ones, then more and more. And each comes only directly before
+ * the answered operation that needs it.
  *
  * <p>Source: Wing, Gong: Testing and Verifying Concurrent Objects; Lowe: Testing for Linearizability, for remembering
  * what was tried.
@@ -38,13 +39,20 @@ public final class LinearizabilityChecker<S, I, O> {
     private record Visited(BitSet answered, Object state, int succession) {}
 
     private static final class Frame<S> {
+        private final Frame<S> before;
         private final S state;
         private final int succession;
         private final int chosen;
         private final List<Integer> candidates;
         private int next;
 
-        private Frame(final S state, final int succession, final int chosen, final List<Integer> candidates) {
+        private Frame(
+                final Frame<S> before,
+                final S state,
+                final int succession,
+                final int chosen,
+                final List<Integer> candidates) {
+            this.before = before;
             this.state = state;
             this.succession = succession;
             this.chosen = chosen;
@@ -101,7 +109,7 @@ public final class LinearizabilityChecker<S, I, O> {
         /** Whether there is an order; null if the search was given up. */
         Boolean run() {
             final ArrayDeque<Frame<S>> stack = new ArrayDeque<>();
-            stack.push(new Frame<>(model.initialState(), 0, -1, candidates(model.initialState())));
+            stack.push(new Frame<>(null, model.initialState(), 0, -1, candidates(model.initialState())));
             while (!stack.isEmpty()) {
                 final Frame<S> frame = stack.peek();
                 if (doneAnswered == answered) {
@@ -132,14 +140,15 @@ public final class LinearizabilityChecker<S, I, O> {
         private Frame<S> tryNext(final Frame<S> frame, final int candidate) {
             final Operation<I, O> operation = operations.get(candidate);
             final int succession = operation.isAnswered() ? 0 : frame.succession + 1;
-            if (succession > successionMax
-                    || (operation.isAnswered()
-                            && !Objects.equals(model.output(frame.state, operation.input()), operation.output()))) {
+            if (succession > successionMax || (operation.isAnswered() && !fits(operation, frame.state))) {
                 return null;
             }
             final S state = model.next(frame.state, operation.input());
             if (!operation.isAnswered() && state.equals(frame.state)) {
                 // Without effect, so it may as well not have happened.
+                return null;
+            }
+            if (operation.isAnswered() && followsNeedlessOne(operation, frame, state)) {
                 return null;
             }
             done.set(candidate);
@@ -148,7 +157,34 @@ public final class LinearizabilityChecker<S, I, O> {
                 return null;
             }
             doneAnswered += operation.isAnswered() ? 1 : 0;
-            return new Frame<>(state, succession, candidate, candidates(state));
+            return new Frame<>(frame, state, succession, candidate, candidates(state));
+        }
+
+        private boolean fits(final Operation<I, O> operation, final S state) {
+            return Objects.equals(model.output(state, operation.input()), operation.output());
+        }
+
+        /**
+         * Whether one of the unanswered operations directly before this answered one could as well come after it, or
+         * nowhere. The search tries that order too.
+         */
+        private boolean followsNeedlessOne(final Operation<I, O> operation, final Frame<S> last, final S result) {
+            final ArrayDeque<I> between = new ArrayDeque<>();
+            for (Frame<S> frame = last; frame.succession > 0; frame = frame.before) {
+                final I unanswered = operations.get(frame.chosen).input();
+                S without = frame.before.state;
+                for (final I input : between) {
+                    without = model.next(without, input);
+                }
+                if (fits(operation, without)) {
+                    final S after = model.next(without, operation.input());
+                    if (after.equals(result) || model.next(after, unanswered).equals(result)) {
+                        return true;
+                    }
+                }
+                between.addFirst(unanswered);
+            }
+            return false;
         }
 
         /** Returns false if this position was tried before with at least the same unanswered operations to spare. */
@@ -197,6 +233,13 @@ public final class LinearizabilityChecker<S, I, O> {
             }
             final long limitNs = firstAnswerNs;
             open.removeIf(i -> operations.get(i).calledNs() > limitNs);
+            for (final int each : open) {
+                final Operation<I, O> operation = operations.get(each);
+                if (model.isReadOnly(operation.input(), operation.output()) && fits(operation, state)) {
+                    // Any order that has this operation later stays right if it comes now.
+                    return List.of(each);
+                }
+            }
             open.sort(Comparator.comparing((Integer i) -> changes(i, state))
                     .thenComparingLong(i -> operations.get(i).answeredNs()));
             open.addAll(unanswered);

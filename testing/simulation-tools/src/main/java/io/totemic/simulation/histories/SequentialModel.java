@@ -21,4 +21,9 @@ public interface SequentialModel<S, I, O> {
 
     /** The output of an operation in this state. */
     O output(S state, I input);
+
+    /** Whether an operation with this output has changed nothing, whatever the state was. This only saves time. */
+    default boolean isReadOnly(final I input, final O output) {
+        return false;
+    }
 }

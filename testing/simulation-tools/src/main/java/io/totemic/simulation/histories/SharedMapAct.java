@@ -75,6 +75,16 @@ record SharedMapAct(Kind kind, int key, int otherKey, long expected, long value)
                 case READ -> state;
             };
         }
+
+        @Override
+        public boolean isReadOnly(final SharedMapAct act, final Object output) {
+            return switch (act.kind) {
+                case PUT, SWAP, UPDATE -> false;
+                case PUT_IF_ABSENT -> !output.equals(0L);
+                case REPLACE, REMOVE, MOVE -> output.equals(false);
+                case THROW, GET, READ -> true;
+            };
+        }
     };
 
     private boolean isDoneIn(final List<Long> state) {

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LinearizabilityCheckerTest {
 
@@ -66,6 +68,18 @@ final class LinearizabilityCheckerTest {
     @Tag("virtual")
     void shouldFindTheOrderOfLongCallsAmongManyUnansweredOnes() {
         Histories.drawn(HistoryKind.KEPT_DURABLE, OptionalInt.empty()).run(839416777610L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
+    /** The search tried each of about fifty unanswered calls at each place, and gave up on these correct histories. */
+    @ParameterizedTest
+    @CsvSource({"KEPT_DURABLE, 407956628487", "SHARED_MAP, 444692555986"})
+    @Tag("full")
+    @Tag("virtual")
+    void shouldTryAnUnansweredCallOnlyWhereAnAnswerNeedsIt(final HistoryKind kind, final long seed) {
+        Histories.drawn(kind, OptionalInt.empty()).run(seed, 1, outcome -> {
             assertThat(outcome.violations()).isEmpty();
             return true;
         });
