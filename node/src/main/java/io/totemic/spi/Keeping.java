@@ -7,6 +7,7 @@ package io.totemic.spi;
 import io.totemic.Replicas;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,13 @@ public final class Keeping {
         DAEMON,
         /** The keeper holds the states that the application on its node does not have open. */
         APPLICATION
+    }
+
+    /** The members of a group that are about to leave it, as they were on this ring. */
+    public record Leavers(RingId ring, List<GroupMember> members) {
+        public Leavers {
+            members = List.copyOf(members);
+        }
     }
 
     /** What one replica reports to the keeper that has opened it. */
@@ -146,7 +154,7 @@ public final class Keeping {
     private final Map<String, Note> notes = new ConcurrentHashMap<>();
     private final Set<String> stored = new ConcurrentSkipListSet<>();
     private final Set<String> declined = new ConcurrentSkipListSet<>();
-    private final Map<String, List<GroupMember>> leavers = new ConcurrentSkipListMap<>();
+    private final Map<String, Leavers> leavers = new ConcurrentSkipListMap<>();
     private final CompletableFuture<Void> begun = new CompletableFuture<>();
     private volatile Host host = Host.NONE;
     private volatile ClusterId cluster = ClusterId.NONE;
@@ -213,16 +221,16 @@ public final class Keeping {
     }
 
     /** This state is destroyed or was never wanted, and these members of its group are about to leave. */
-    public void onGone(final String group, final List<GroupMember> members) {
+    public void onGone(final String group, final Leavers members) {
         if (host != Host.NONE) {
-            leavers.put(group, List.copyOf(members));
+            leavers.put(group, members);
             stored.remove(group);
         }
     }
 
     /** What {@link #onGone} was told since the last call. */
-    public SortedMap<String, List<GroupMember>> takeLeavers() {
-        final SortedMap<String, List<GroupMember>> taken = new TreeMap<>(leavers);
+    public SortedMap<String, Leavers> takeLeavers() {
+        final SortedMap<String, Leavers> taken = new TreeMap<>(leavers);
         taken.forEach(leavers::remove);
         return taken;
     }

@@ -160,6 +160,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     /** The default table waits for the takeover delay when it begins, which should be over before a client comes. */
     private Behavior<Command> onVerdict(final VerdictReceived received) {
+        holdings.onRing(received.status.ringId());
         if (received.status.verdict().isQuorate()) {
             if (isDaemon && !keeping.hasHadQuorum()) {
                 StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));
@@ -183,7 +184,8 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                     .forEach((group, kept) -> review(group, kept, requests.contains(group), serving.contains(group)));
             // In this order: a state is reported as gone before its replica ends.
             final Set<String> held = states.heldGroups();
-            keeping.takeLeavers().forEach((group, members) -> holdings.onGone(group, members, nowNs));
+            keeping.takeLeavers()
+                    .forEach((group, leavers) -> holdings.onGone(group, leavers.ring(), leavers.members(), nowNs));
             keeping.stored().stream().filter(group -> !held.contains(group)).forEach(holdings::onAsked);
             requests.forEach(holdings::onAsked);
             getContext()

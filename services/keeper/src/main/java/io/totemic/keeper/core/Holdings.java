@@ -5,9 +5,11 @@
 package io.totemic.keeper.core;
 
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -52,6 +54,20 @@ public final class Holdings {
     /** When each state was last closed as an orphan. */
     private final Map<String, Long> orphanedAtNs = new TreeMap<>();
 
+    /** Null before the first ring. */
+    private RingId ring;
+
+    /**
+     * This is the current ring. A node may have been restarted since the last one, and then uses the numbers of its
+     * members again. To follow a member that leaves does less harm than to ignore one that stays.
+     */
+    public void onRing(final RingId current) {
+        if (!Objects.equals(ring, current)) {
+            ring = current;
+            leaving.clear();
+        }
+    }
+
     /** A client wants this state, or it is on the disk. */
     public void onAsked(final String group) {
         if (!open.containsKey(group)) {
@@ -93,10 +109,12 @@ public final class Holdings {
         }
     }
 
-    /** This state was destroyed, or was never wanted, while it had these members. */
-    public void onGone(final String group, final List<GroupMember> members, final long nowNs) {
+    /** This state was destroyed, or was never wanted, while it had these members on this ring. */
+    public void onGone(final String group, final RingId seenOn, final List<GroupMember> members, final long nowNs) {
         asked.remove(group);
-        leaving.put(group, new Sighting(members, nowNs));
+        if (Objects.equals(ring, seenOn)) {
+            leaving.put(group, new Sighting(members, nowNs));
+        }
     }
 
     /** The keeper holds this state no more. */
@@ -122,7 +140,6 @@ public final class Holdings {
      * @param others the members on other nodes of each state that can be kept, read after the last destruction
      */
     public Plan plan(final Map<String, List<GroupMember>> others, final NodeSet keepers, final long nowNs) {
-        // A node that was restarted uses the numbers of its members again.
         leaving.replaceAll((group, last) -> new Sighting(
                 last.members.stream()
                         .filter(others.getOrDefault(group, List.of())::contains)

@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class HoldingsTest {
@@ -18,7 +20,15 @@ final class HoldingsTest {
     private static final GroupMember APPLICATION = new GroupMember(NodeId.of(1), 5);
     private static final GroupMember KEEPER = new GroupMember(NodeId.of(2), 5);
 
+    private static final RingId RING = new RingId(NodeId.of(1), 4);
+    private static final RingId NEXT_RING = new RingId(NodeId.of(1), 8);
+
     private final Holdings holdings = new Holdings();
+
+    @BeforeEach
+    void formRing() {
+        holdings.onRing(RING);
+    }
 
     private Holdings.Plan plan(final long nowNs, final GroupMember... members) {
         return holdings.plan(Map.of("it", List.of(members)), NodeSet.of(KEEPER.node()), nowNs);
@@ -38,16 +48,36 @@ final class HoldingsTest {
 
     @Test
     void shouldFollowOnlyThoseWhoJoinAfterADestruction() {
-        holdings.onGone("it", List.of(APPLICATION, KEEPER), 0);
+        holdings.onGone("it", RING, List.of(APPLICATION, KEEPER), 0);
         assertThat(plan(1, APPLICATION, KEEPER).toOpen()).isEmpty();
         assertThat(plan(2, KEEPER).toOpen()).isEmpty();
         assertThat(plan(3, APPLICATION, KEEPER).toOpen()).containsExactly("it");
     }
 
+    /** Seed 733669099610 of the rollouts: a node was restarted between two looks, and created the map again. */
+    @Test
+    void shouldFollowAMemberOfTheNextRingThatHasTheNumberOfAnEraser() {
+        holdings.onGone("it", RING, List.of(APPLICATION), 0);
+        holdings.onRing(RING);
+        assertThat(plan(1, APPLICATION).toOpen()).isEmpty();
+
+        holdings.onRing(NEXT_RING);
+
+        assertThat(plan(2, APPLICATION).toOpen()).containsExactly("it");
+    }
+
+    @Test
+    void shouldFollowItEvenIfTheDestructionIsReportedLate() {
+        holdings.onRing(NEXT_RING);
+        holdings.onGone("it", RING, List.of(APPLICATION), 0);
+
+        assertThat(plan(1, APPLICATION).toOpen()).containsExactly("it");
+    }
+
     @Test
     void shouldForgetAFileThatWasDestroyedBeforeItWasOpened() {
         holdings.onAsked("it");
-        holdings.onGone("it", List.of(), 0);
+        holdings.onGone("it", RING, List.of(), 0);
         assertThat(plan(1).toOpen()).isEmpty();
     }
 

@@ -63,14 +63,14 @@ final class KeeperLine {
         }
         if (core.verdict() != Following.Verdict.NEEDED && !note.isUnneeded() && !note.isTakenOver()) {
             keeping.setDeclined(group, core.verdict() == Following.Verdict.DISPOSABLE);
-            keeping.onGone(group, core.rounds().members());
+            keeping.onGone(group, new Keeping.Leavers(core.ring(), core.rounds().members()));
             note.onUnneeded();
         }
     }
 
     /** These members stay in the group only until they have erased the state. */
     void onDestroyed(final List<GroupMember> erasers) {
-        keeping.onGone(group, erasers);
+        keeping.onGone(group, new Keeping.Leavers(core.ring(), erasers));
         resources.kept().ifPresent(Keeping.Note::onDestroyed);
     }
 }

@@ -141,4 +141,13 @@ final class ApplicationHistoryTest {
         });
         assertThat(seen).contains("rollbacks", "backups", "states destroyed", "rollouts with nodes of 0.5");
     }
+
+    /** The other nodes took the new replica of the restarted node for the one that was erasing the destroyed map. */
+    @Test
+    void shouldKeepAMapThatARestartedNodeCreatesJustAfterItsDestruction() {
+        Histories.drawn(HistoryKind.ROLLOUTS, OptionalInt.empty()).run(733669099610L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
 }
