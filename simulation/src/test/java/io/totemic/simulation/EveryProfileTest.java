@@ -61,6 +61,12 @@ final class EveryProfileTest {
         assertPasses("errors", 267042414151L, 4);
     }
 
+    /** A node failed to receive while it held the token, and numbered its next frame from the same token. */
+    @Test
+    void shouldNotGiveOneSeqToTwoFramesAfterAFailureToReceive() {
+        assertPasses("silence", 381470947180L, 3);
+    }
+
     private static void assertPasses(final String profile, final long seed, final int nodes) {
         try (Simulation simulation = new Simulation()) {
             assertThat(simulation

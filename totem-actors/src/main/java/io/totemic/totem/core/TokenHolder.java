@@ -430,6 +430,15 @@ public final class TokenHolder {
     }
 
     /**
+     * The token ends here. One that was held does not count the frames of the last visit, so whoever used it would give
+     * their seqs to other frames.
+     */
+    void dropToken() {
+        parkedVisit = null;
+        savedToken = null;
+    }
+
+    /**
      * Keeps the token that completed recovery until this node has installed the ring; its own timeouts stop meanwhile.
      */
     void keepForInstall(final OrfToken token) {

@@ -121,12 +121,12 @@ final class TokenVisit {
                 ring.aruWatch.hasFailedToReceive(token.aru(), next.aru(), next.aruAddress(), nowNs);
         final int ahead = hasFailedToReceive || areCalls ? originated.size() : framesBeforeToken(originated);
         multicast(originated, 0, ahead);
-        if (!hasFailedToReceive) {
-            if (keptNs > 0 && !reserves) {
-                holder.holdToken(kept(next, myAru), nowNs + keptNs);
-            } else {
-                pass(next);
-            }
+        if (hasFailedToReceive) {
+            holder.dropToken();
+        } else if (keptNs > 0 && !reserves) {
+            holder.holdToken(kept(next, myAru), nowNs + keptNs);
+        } else {
+            pass(next);
         }
         multicast(originated, ahead, originated.size());
         noteOriginated(originated);

@@ -347,6 +347,24 @@ class TokenVisitTest {
         assertThat(stuck(two, 5, 2)).containsExactly("multicast 21", "originated 21", "credit 3", FAILED);
     }
 
+    /** Seed 381470947180 of the silence: the token stayed here as it was before the frame, which got a twin. */
+    @Test
+    void shouldNotUseAHeldTokenAgainAfterItHasFailedToReceive() {
+        final HolderDriver two = HolderDriver.installed(2);
+        two.submit(3);
+        two.visit(two.token(19).aru(5, 2), 5);
+        for (int visit = 0; visit <= FAIL_RECV || !two.holder.isKeepingToken(); visit++) {
+            assertThat(two.after(TotemSettings.IDLE_TIME_NS)).doesNotContain(LOST);
+            assertThat(stuck(two, 5, 2)).doesNotContain(FAILED);
+        }
+        two.nowNs += TOKEN_NS - 1;
+        assertThat(two.submit(3)).contains("multicast 21", FAILED);
+
+        assertThat(two.submit(3)).isEmpty();
+        assertThat(two.holdCancel(RING)).isEmpty();
+        assertThat(two.after(0)).doesNotContain("token to 3");
+    }
+
     private static List<String> stuck(final HolderDriver driver, final int aru, final int aruAddress) {
         return driver.visit(driver.token(20).aru(aru, aruAddress), aru);
     }
