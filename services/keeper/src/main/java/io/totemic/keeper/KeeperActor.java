@@ -160,7 +160,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
 
     /** The default table waits for the takeover delay when it begins, which should be over before a client comes. */
     private Behavior<Command> onVerdict(final VerdictReceived received) {
-        holdings.onRing(received.status.ringId());
+        holdings.onRing(received.status.ringId(), clock.nowNs());
         if (received.status.verdict().isQuorate()) {
             if (isDaemon && !keeping.hasHadQuorum()) {
                 StateTypes.ALL.forEach(type -> type.defaultGroup().ifPresent(holdings::onAsked));

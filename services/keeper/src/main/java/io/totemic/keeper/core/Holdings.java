@@ -28,6 +28,9 @@ public final class Holdings {
     /** Longer than a replica takes to erase its files, or to close. */
     static final long LEAVING_NS = 60_000_000_000L;
 
+    /** How much of that time is left after a change of the ring. It is far shorter than the timeout of a call. */
+    static final long LEAVING_AFTER_RING_NS = 5_000_000_000L;
+
     /** Longer than the other keepers need to give up an orphan too. */
     static final long QUIET_NS = 1_000_000_000L;
 
@@ -36,6 +39,9 @@ public final class Holdings {
 
     /** The members of a group on other nodes, at some moment. */
     private record Sighting(List<GroupMember> members, long atNs) {}
+
+    /** Members of a group that are not followed until this time. */
+    private record Ignored(List<GroupMember> members, long untilNs) {}
 
     private final SortedSet<String> asked = new TreeSet<>();
 
@@ -49,7 +55,7 @@ public final class Holdings {
     private final Map<String, Sighting> open = new TreeMap<>();
 
     /** Members that are about to leave. Keepers that followed them would bring the state back for each other. */
-    private final Map<String, Sighting> leaving = new TreeMap<>();
+    private final Map<String, Ignored> leaving = new TreeMap<>();
 
     /** When each state was last closed as an orphan. */
     private final Map<String, Long> orphanedAtNs = new TreeMap<>();
@@ -59,12 +65,13 @@ public final class Holdings {
 
     /**
      * This is the current ring. A node may have been restarted since the last one, and then uses the numbers of its
-     * members again. To follow a member that leaves does less harm than to ignore one that stays.
+     * members again, so a member that seems to be leaving is followed soon if it stays.
      */
-    public void onRing(final RingId current) {
+    public void onRing(final RingId current, final long nowNs) {
         if (!Objects.equals(ring, current)) {
             ring = current;
-            leaving.clear();
+            leaving.replaceAll(
+                    (group, last) -> new Ignored(last.members, Math.min(last.untilNs, nowNs + LEAVING_AFTER_RING_NS)));
         }
     }
 
@@ -112,9 +119,9 @@ public final class Holdings {
     /** This state was destroyed, or was never wanted, while it had these members on this ring. */
     public void onGone(final String group, final RingId seenOn, final List<GroupMember> members, final long nowNs) {
         asked.remove(group);
-        if (Objects.equals(ring, seenOn)) {
-            leaving.put(group, new Sighting(members, nowNs));
-        }
+        leaving.put(
+                group,
+                new Ignored(members, nowNs + (Objects.equals(ring, seenOn) ? LEAVING_NS : LEAVING_AFTER_RING_NS)));
     }
 
     /** The keeper holds this state no more. */
@@ -140,12 +147,12 @@ public final class Holdings {
      * @param others the members on other nodes of each state that can be kept, read after the last destruction
      */
     public Plan plan(final Map<String, List<GroupMember>> others, final NodeSet keepers, final long nowNs) {
-        leaving.replaceAll((group, last) -> new Sighting(
+        leaving.replaceAll((group, last) -> new Ignored(
                 last.members.stream()
                         .filter(others.getOrDefault(group, List.of())::contains)
                         .toList(),
-                last.atNs));
-        leaving.values().removeIf(last -> last.members.isEmpty() || nowNs - last.atNs >= LEAVING_NS);
+                last.untilNs));
+        leaving.values().removeIf(last -> last.members.isEmpty() || nowNs >= last.untilNs);
         orphanedAtNs.values().removeIf(atNs -> nowNs - atNs >= QUIET_NS);
         final SortedSet<String> toOpen = new TreeSet<>(asked);
         others.forEach((group, members) -> {
@@ -171,7 +178,7 @@ public final class Holdings {
                         || (followedAndNew.contains(group)
                                 && open.get(group).members.isEmpty()))
                 .toList();
-        idle.forEach(group -> leaving.put(group, new Sighting(open.remove(group).members, nowNs)));
+        idle.forEach(group -> leaving.put(group, new Ignored(open.remove(group).members, nowNs + LEAVING_NS)));
         followedAndNew.clear();
         unknown.clear();
         followed.retainAll(open.keySet());

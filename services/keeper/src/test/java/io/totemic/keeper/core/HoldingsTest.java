@@ -23,11 +23,13 @@ final class HoldingsTest {
     private static final RingId RING = new RingId(NodeId.of(1), 4);
     private static final RingId NEXT_RING = new RingId(NodeId.of(1), 8);
 
+    private static final long SOON_NS = Holdings.LEAVING_AFTER_RING_NS;
+
     private final Holdings holdings = new Holdings();
 
     @BeforeEach
     void formRing() {
-        holdings.onRing(RING);
+        holdings.onRing(RING, 0);
     }
 
     private Holdings.Plan plan(final long nowNs, final GroupMember... members) {
@@ -58,20 +60,33 @@ final class HoldingsTest {
     @Test
     void shouldFollowAMemberOfTheNextRingThatHasTheNumberOfAnEraser() {
         holdings.onGone("it", RING, List.of(APPLICATION), 0);
-        holdings.onRing(RING);
-        assertThat(plan(1, APPLICATION).toOpen()).isEmpty();
+        holdings.onRing(RING, 0);
+        assertThat(plan(SOON_NS, APPLICATION).toOpen()).isEmpty();
 
-        holdings.onRing(NEXT_RING);
+        holdings.onRing(NEXT_RING, SOON_NS);
 
-        assertThat(plan(2, APPLICATION).toOpen()).containsExactly("it");
+        assertThat(plan(2 * SOON_NS - 1, APPLICATION).toOpen()).isEmpty();
+        assertThat(plan(2 * SOON_NS, APPLICATION).toOpen()).containsExactly("it");
     }
 
     @Test
     void shouldFollowItEvenIfTheDestructionIsReportedLate() {
-        holdings.onRing(NEXT_RING);
+        holdings.onRing(NEXT_RING, 0);
         holdings.onGone("it", RING, List.of(APPLICATION), 0);
 
-        assertThat(plan(1, APPLICATION).toOpen()).containsExactly("it");
+        assertThat(plan(SOON_NS, APPLICATION).toOpen()).containsExactly("it");
+    }
+
+    /** Seed 415018353118 of the application: the keepers opened an unused election again for each other. */
+    @Test
+    void shouldNotFollowAKeeperThatIsStillClosingWhenTheRingChanges() {
+        holdings.onOpened("it", 0);
+        plan(0, KEEPER);
+        assertThat(plan(Holdings.IDLE_NS, KEEPER).toClose()).containsExactly("it");
+
+        holdings.onRing(NEXT_RING, Holdings.IDLE_NS);
+
+        assertThat(plan(Holdings.IDLE_NS + 1, KEEPER).toOpen()).isEmpty();
     }
 
     @Test
