@@ -405,11 +405,28 @@ public final class HealthCheck {
 
     /** What this node itself finds wrong with a peer. */
     private Optional<Symptom> observe(final NodeId node, final PeerHealth peer, final long nowNs) {
-        final Optional<Symptom> symptom = peer.symptom(timers, nowNs).or(() -> loss(peer, nowNs));
+        final Optional<Symptom> symptom = peer.symptom(timers, nowNs)
+                .or(() -> loss(peer, nowNs))
+                .or(() -> isFarEndOfALatePath(node, peer, nowNs) ? Optional.of(Symptom.LATE) : Optional.empty());
         if (!ring.members().contains(node) || !ring.candidates().contains(node)) {
             symptom.ifPresent(each -> probations.begin(node, each, nowNs));
         }
         return probations.review(node, peer, timers, nowNs).or(() -> symptom);
+    }
+
+    /**
+     * If the round trip of a candidate is near the limit, chance decides which of its paths pass it. The healthy end of
+     * such a path must not get the blame, so the candidate then counts as late here too.
+     */
+    private boolean isFarEndOfALatePath(final NodeId node, final PeerHealth peer, final long nowNs) {
+        final long roundTripNs = peer.roundTripNs(timers, nowNs);
+        return ring.candidates().contains(node)
+                && roundTripNs >= timers.almostLateNs()
+                && peers.entrySet().stream()
+                        .filter(other -> other.getValue().isFit(timers, nowNs))
+                        .filter(other -> 2 * other.getValue().roundTripNs(timers, nowNs) < roundTripNs)
+                        .anyMatch(other -> peer.findsLate(other.getKey())
+                                || other.getValue().findsLate(node));
     }
 
     /** Loss is the fault of a peer only if this node reaches a majority without loss. */

@@ -30,6 +30,11 @@ public record HealthTimers(long deadlineNs, long patienceNs, long lastResortNs, 
         return deadlineNs / 3;
     }
 
+    /** From this round trip on, jitter may take some paths of a node over the limit. */
+    long almostLateNs() {
+        return roundTripNs() / 5 * 4;
+    }
+
     /** The time between two beacons. */
     long intervalNs() {
         return Math.min(deadlineNs / 9, INTERVAL_MAX_NS);

@@ -38,6 +38,9 @@ final class PeerHealth {
         private long answeredNs = NEVER_NS;
 
         private long timelyNs = NEVER_NS;
+
+        /** That of the last beacon that was confirmed. */
+        private long roundTripNs;
     }
 
     private final NodeId node;
@@ -94,7 +97,8 @@ final class PeerHealth {
                 path.reportedGaps = receipt.gaps();
                 path.answeredNs = nowNs;
                 final long ageNs = (stampOf(nowNs) - receipt.stampMs()) * NS_PER_MS;
-                if (ageNs >= 0 && ageNs - receipt.heldMs() * NS_PER_MS <= timers.roundTripNs()) {
+                path.roundTripNs = ageNs - receipt.heldMs() * NS_PER_MS;
+                if (ageNs >= 0 && path.roundTripNs <= timers.roundTripNs()) {
                     if (!isResponsive(timers, nowNs)) {
                         // After a pause the streams come back one after the other.
                         excuse(nowNs - timers.recentNs());
@@ -169,6 +173,11 @@ final class PeerHealth {
         return paths.values().stream().allMatch(path -> nowNs - path.timelyNs < withinNs);
     }
 
+    /** The last round trip on the slowest of the streams that answer; 0 if none does. */
+    long roundTripNs(final HealthTimers timers, final long nowNs) {
+        return Math.max(0, latest(path -> nowNs - path.answeredNs < timers.recentNs() ? path.roundTripNs : 0));
+    }
+
     /** The recent gaps in the beacons, in the worse of the two directions. */
     int gaps(final HealthTimers timers, final long nowNs) {
         return Math.max(inbound.within(timers.lossWindowNs(), nowNs), outbound.within(timers.lossWindowNs(), nowNs));
@@ -197,6 +206,10 @@ final class PeerHealth {
     /** The findings in the peer's last beacon. */
     List<SickNode> report() {
         return report;
+    }
+
+    boolean findsLate(final NodeId other) {
+        return report.contains(new SickNode(other, Symptom.LATE));
     }
 
     int aru() {

@@ -60,6 +60,8 @@ class HealthCheckTest {
             a node is down              | 5>1234:ALL:lost               | 5 SILENT
             a round trip of 320 ms      | 5>1234:ALL:320                | 5 LATE
             a round trip of 280 ms      | 5>1234:ALL:280                | -
+            one path is over the limit  | 2>134:ALL:280 2>5:ALL:320     | 2 LATE
+            only one path is slow       | 2>5:ALL:320                   | 5 LATE
             half of the frames are lost | 5>1234:ALL:half               | 5 LOSSY
             all nodes lose frames       | 12345>12345:ALL:half          | -
             all nodes are late          | 12345>12345:ALL:200           | -

@@ -181,6 +181,13 @@ class SickHistoryTest {
         assertThat(violationsOf(894742013073L, 1)).isEmpty();
     }
 
+    /** A member with a round trip of 299 ms found a healthy node late, and the others took its word. */
+    @Test
+    void shouldNotBelieveAMemberThatIsAlmostLateItself() {
+        assertThat(violationsOf(HistoryKind.SICK_PAIRS, 792682367928L, 1)).isEmpty();
+        assertThat(violationsOf(HistoryKind.SICK_PAIRS, 867759979571L, 1)).isEmpty();
+    }
+
     private static List<String> violationsOf(final long from, final int seeds) {
         return violationsOf(HistoryKind.SICK, from, seeds);
     }
