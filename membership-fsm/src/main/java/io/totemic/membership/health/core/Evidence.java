@@ -20,7 +20,7 @@ import java.util.function.BiPredicate;
  * @param reports the findings of this node, and of each witness: a node that answers this one in time on all streams
  * @param confessions what nodes say of themselves, including nodes that are no witnesses
  * @param stuckAt the aru of each node that says that it misses a message
- * @param hearsWorse whether the first of two other witnesses misses far more beacons of the second than the reverse
+ * @param isWorseEnd whether the first of two other witnesses is evidently to blame for the path between them
  */
 record Evidence(
         NodeId self,
@@ -28,7 +28,7 @@ record Evidence(
         SortedMap<NodeId, SortedMap<NodeId, Symptom>> reports,
         SortedMap<NodeId, Symptom> confessions,
         SortedMap<NodeId, Integer> stuckAt,
-        BiPredicate<NodeId, NodeId> hearsWorse) {
+        BiPredicate<NodeId, NodeId> isWorseEnd) {
 
     /** Whether a ring with such a node is slow or unsteady, but still better than none. */
     static boolean isTolerable(final Symptom symptom) {
@@ -120,8 +120,8 @@ record Evidence(
     }
 
     /**
-     * If some pairs of candidates do not reach each other, the one node without which all do. Of two, the one that does
-     * not receive, because a full port may drop the frames of only one sender. Otherwise the higher.
+     * If some pairs of candidates do not reach each other, the one node without which all do. Of two, the one that is
+     * banned, or that does not receive, because a full port may drop the frames of one sender. Otherwise the higher.
      */
     private SortedMap<NodeId, Symptom> endOfAllBrokenPaths() {
         final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
@@ -143,7 +143,7 @@ record Evidence(
         if (ends.isEmpty() || ends.containsKey(self)) {
             return new TreeMap<>();
         }
-        final NodeId culprit = hearsWorse.test(ends.firstKey(), ends.lastKey()) ? ends.firstKey() : ends.lastKey();
+        final NodeId culprit = isWorseEnd.test(ends.firstKey(), ends.lastKey()) ? ends.firstKey() : ends.lastKey();
         ends.keySet().removeIf(node -> !node.equals(culprit) || !canSpare(NodeSet.of(node)));
         return ends;
     }

@@ -395,12 +395,16 @@ public final class HealthCheck {
                         node, node.equals(self) ? own.aru() : peers.get(node).aru());
             }
         });
-        return new Evidence(self, ring, reports, confessions, stuckAt, this::hearsWorse);
+        return new Evidence(self, ring, reports, confessions, stuckAt, this::isWorseEnd);
     }
 
-    private boolean hearsWorse(final NodeId one, final NodeId other) {
-        return judgesDirection
-                && peers.get(one).missedFrom(other) > 2 * peers.get(other).missedFrom(one);
+    /** Both ends report a dead stream. If only one reports lost data, it has banned the other and keeps it out. */
+    private boolean isWorseEnd(final NodeId one, final NodeId other) {
+        final boolean isAccused = peers.get(other).finds(one, Symptom.DATA_LOST);
+        final boolean isOneSided = isAccused != peers.get(one).finds(other, Symptom.DATA_LOST);
+        final boolean hearsWorse =
+                peers.get(one).missedFrom(other) > 2 * peers.get(other).missedFrom(one);
+        return judgesDirection && (isOneSided ? isAccused : hearsWorse);
     }
 
     /** What this node itself finds wrong with a peer. */
@@ -425,8 +429,8 @@ public final class HealthCheck {
                 && peers.entrySet().stream()
                         .filter(other -> other.getValue().isFit(timers, nowNs))
                         .filter(other -> 2 * other.getValue().roundTripNs(timers, nowNs) < roundTripNs)
-                        .anyMatch(other -> peer.findsLate(other.getKey())
-                                || other.getValue().findsLate(node));
+                        .anyMatch(other -> peer.finds(other.getKey(), Symptom.LATE)
+                                || other.getValue().finds(node, Symptom.LATE));
     }
 
     /** Loss is the fault of a peer only if this node reaches a majority without loss. */

@@ -208,8 +208,8 @@ final class PeerHealth {
         return report;
     }
 
-    boolean findsLate(final NodeId other) {
-        return report.contains(new SickNode(other, Symptom.LATE));
+    boolean finds(final NodeId other, final Symptom symptom) {
+        return report.contains(new SickNode(other, symptom));
     }
 
     int aru() {

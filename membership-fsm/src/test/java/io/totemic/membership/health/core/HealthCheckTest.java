@@ -106,6 +106,21 @@ class HealthCheckTest {
         assertThat(verdicts).containsExactly("4 TOKENS_LOST");
     }
 
+    /** Seed 327294674224 of the sick nodes: a restarted node blamed the only member that had banned the culprit. */
+    @Test
+    void shouldLetAJoiningNodeBlameTheBannedEndOfAPath() {
+        members = nodes("135");
+        strangers = ALL;
+        begin("-");
+        exclusions
+                .get(NodeId.of(5))
+                .onExcluded(new SickNode(NodeId.of(4), Symptom.DATA_LOST), true, 0, new Effects<>());
+
+        run(1500);
+
+        assertThat(verdicts).containsExactly("4 DATA_LOST");
+    }
+
     @Test
     void shouldNotCountSilenceFromTheLastBeaconOfAnEarlierExamination() {
         begin("5>1234:ALL:150");

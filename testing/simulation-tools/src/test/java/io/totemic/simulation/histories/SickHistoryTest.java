@@ -188,6 +188,12 @@ class SickHistoryTest {
         assertThat(violationsOf(HistoryKind.SICK_PAIRS, 867759979571L, 1)).isEmpty();
     }
 
+    /** A restarted node banned the member that had banned the sick node, and then stayed outside with the sick one. */
+    @Test
+    void shouldLetARestartedNodeReturnWhileOneMemberHasBannedAnother() {
+        assertThat(violationsOf(327294674224L, 1)).isEmpty();
+    }
+
     private static List<String> violationsOf(final long from, final int seeds) {
         return violationsOf(HistoryKind.SICK, from, seeds);
     }
