@@ -79,9 +79,10 @@ final class SessionLock {
         return toldState == Answer.LockState.GRANTED && proxy.isLost();
     }
 
+    /** A renewal that cannot be given is news too. Otherwise the client would blame itself for the gap. */
     boolean hasNews(final long nowNs) {
         return state() != toldState
-                || ((!isLeased || nowNs - renewAtNs >= 0) && !proxy.lease().isZero());
+                || (isLeased ? nowNs - renewAtNs >= 0 : !proxy.lease().isZero());
     }
 
     /** The answer to a call that has arrived at {@code arrivedNs}. {@code nowNs} must have been read before this. */

@@ -142,6 +142,15 @@ final class ApplicationHistoryTest {
         assertThat(seen).contains("rollbacks", "backups", "states destroyed", "rollouts with nodes of 0.5");
     }
 
+    /** Its node had not said that it could give no lease, so a client gave up its session, and a job ran twice. */
+    @Test
+    void shouldKeepTheSessionOfAClientWithShortLeasesThroughADeploy() {
+        Histories.drawn(HistoryKind.APPLICATION, OptionalInt.empty()).run(213093846070L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     /** The other nodes took the new replica of the restarted node for the one that was erasing the destroyed map. */
     @Test
     void shouldKeepAMapThatARestartedNodeCreatesJustAfterItsDestruction() {
