@@ -195,9 +195,11 @@ record Evidence(
         return found;
     }
 
-    /** Whether no witness finds fault with this node. */
+    /** Whether no witness finds fault with this node. A majority keeps nobody out on the word of a non-member. */
     boolean isUnseen(final NodeId node) {
-        return accusersOf(node).isEmpty();
+        return accusersOf(node)
+                .and(ring.isMajority(ring.members()) ? ring.members() : witnesses())
+                .isEmpty();
     }
 
     /** With no majority to ask, the nodes with which this node cannot form a ring. */

@@ -257,6 +257,21 @@ class HealthCheckTest {
         assertThat(keptOutByOne()).isEqualTo(NodeSet.EMPTY);
     }
 
+    /** The ring bans a culprit that is unseen, because no report would keep it out. */
+    @ParameterizedTest
+    @CsvSource({"2345, 1, true", "2345, 3, false", "2, 1, false"})
+    void shouldCountOnlyTheReportsThatKeepACulpritOut(final String ring, final int accuser, final boolean isUnseen) {
+        final TreeMap<NodeId, SortedMap<NodeId, Symptom>> reports = new TreeMap<>();
+        ALL.forEach(node -> reports.put(node, new TreeMap<>()));
+        reports.get(NodeId.of(accuser)).put(NodeId.of(4), Symptom.DATA_LOST);
+        members = nodes(ring);
+
+        final Evidence evidence = new Evidence(
+                NodeId.of(2), outline(NodeId.of(2)), reports, new TreeMap<>(), new TreeMap<>(), (one, other) -> false);
+
+        assertThat(evidence.isUnseen(NodeId.of(4))).isEqualTo(isUnseen);
+    }
+
     /** Node 5 may only be the first to notice that node 1 loses frames on all its paths. */
     @ParameterizedTest
     @CsvSource({"false, -", "true, 5"})

@@ -194,6 +194,12 @@ class SickHistoryTest {
         assertThat(violationsOf(327294674224L, 1)).isEmpty();
     }
 
+    /** Only a node outside still had a ban on the culprit, so the ring banned nobody, and took it back at once. */
+    @Test
+    void shouldBanANodeThatOnlyAnOutsiderAccuses() {
+        assertThat(violationsOf(915279453034L, 1)).isEmpty();
+    }
+
     private static List<String> violationsOf(final long from, final int seeds) {
         return violationsOf(HistoryKind.SICK, from, seeds);
     }
