@@ -18,7 +18,7 @@ import java.util.Objects;
  * which an operation that was answered before another was called comes before it.
  *
  * <p>Operations without an answer may come anywhere after their call, or nowhere. They are what makes the search long,
- * so at first none of them is allowed between two answered ones, then more and more. And each comes only directly before
+ * so at first none of them is allowed between two answered ones, then more and more. Each comes only directly before
  * the answered operation that needs it.
  *
  * <p>Source: Wing, Gong: Testing and Verifying Concurrent Objects; Lowe: Testing for Linearizability, for remembering
