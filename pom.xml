@@ -72,7 +72,7 @@
 
   <properties>
     <!-- The version of Totemic. Pages and tutorials repeat it, which VersionTest checks. -->
-    <revision>0.6.0</revision>
+    <revision>0.7.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>

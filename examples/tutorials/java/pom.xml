@@ -12,7 +12,7 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-bootstrap</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -10,12 +10,12 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-bootstrap</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-http-management</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -25,7 +25,7 @@
     <dependency>
       <groupId>io.totemic</groupId>
       <artifactId>totemic-simulation</artifactId>
-      <version>0.6.0</version>
+      <version>0.7.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>
