@@ -151,6 +151,15 @@ final class ApplicationHistoryTest {
         });
     }
 
+    /** A blocked replica had missed more writes than an old ring of this history can carry, so it never caught up. */
+    @Test
+    void shouldLetABlockedReplicaCatchUpOnOldRings() {
+        Histories.drawn(HistoryKind.APPLICATION, OptionalInt.empty()).run(895146288258L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            return true;
+        });
+    }
+
     /** The other nodes took the new replica of the restarted node for the one that was erasing the destroyed map. */
     @Test
     void shouldKeepAMapThatARestartedNodeCreatesJustAfterItsDestruction() {
