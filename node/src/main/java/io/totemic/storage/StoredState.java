@@ -93,9 +93,20 @@ public record StoredState(
                         roster,
                         config.totem().clusterName(),
                         executors,
-                        () -> hasDurableState || !lives.all().isEmpty()),
+                        cluster -> hasDataOf(cluster, lives.all(), hasDurableState)),
                 lives,
                 new FilePromiseStore(files, self, executors));
+    }
+
+    /**
+     * The lives say whose the data is. A reused host that crashes while it joins can have the data of its new cluster
+     * beside the roster of its former one, and that data must not make the former cluster a rival.
+     */
+    private static boolean hasDataOf(
+            final ClusterId cluster, final Collection<LifeStore.Life> lives, final boolean hasDurableState) {
+        return lives.isEmpty()
+                ? hasDurableState
+                : lives.stream().anyMatch(life -> !life.cluster().isForeignTo(cluster));
     }
 
     /** Why this roster is not that of the configured cluster; empty if only the other nodes can tell. */

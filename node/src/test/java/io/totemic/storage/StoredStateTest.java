@@ -224,6 +224,25 @@ final class StoredStateTest {
         assertThat(directory.resolve("roster_1.of-0000000000000007")).exists();
     }
 
+    @ParameterizedTest
+    @CsvSource({"7, true", "0, true", "9, false"})
+    void shouldClaimOnlyDataOfTheClusterOfItsRoster(final long clusterOfData, final boolean isClaimed)
+            throws IOException {
+        final StateFiles files = StateFiles.in(directory);
+        final ClusterId cluster = new ClusterId(clusterOfData);
+        new RosterFile(files, SELF).write(RECORD, "shop");
+        new LivesFile(files, SELF).write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, cluster))));
+        final WriteExecutors hungDisk = new WriteExecutors(never -> {}, never -> {});
+        final RosterStore rosters = StoredState.open(files, config("shop", 1), SELF, true, hungDisk, () -> 0)
+                .rosters();
+
+        assertThat(rosters.hasReplicatedData()).isEqualTo(isClaimed);
+
+        rosters.store(RECORD.of(new Identity(cluster, 8, true, false)), () -> {});
+
+        assertThat(rosters.hasReplicatedData()).isTrue();
+    }
+
     @Test
     void shouldServeOneNodeOfAnIdAtATime() {
         final StateDirectory first = StateDirectory.open(config("shop", 1), SELF, Runnable::run);

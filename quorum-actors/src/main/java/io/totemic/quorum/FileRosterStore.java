@@ -14,7 +14,7 @@ import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /** Keeps a {@link RosterFile} up to date. */
@@ -24,25 +24,29 @@ public final class FileRosterStore implements RosterStore {
     private final RosterFile file;
     private final String clusterName;
     private final RepeatedWrite writes;
-    private final BooleanSupplier hasReplicatedData;
+    private final Predicate<ClusterId> hasDataOf;
     private final RosterFile.Found found;
     private final Optional<LostRoster> lost;
     private volatile Identity written;
+
+    /** The identity that the node claims, which may not be written yet. */
+    private volatile Identity claimed;
 
     /**
      * Reads the file.
      *
      * @param clusterName the name in this node's configuration
+     * @param hasDataOf whether the node has replicated state of a cluster, or of any for {@link ClusterId#NONE}
      */
     public FileRosterStore(
             final RosterFile file,
             final String clusterName,
             final WriteExecutors executors,
-            final BooleanSupplier hasReplicatedData) {
+            final Predicate<ClusterId> hasDataOf) {
         this.file = file;
         this.clusterName = clusterName;
         writes = new RepeatedWrite(file.toString(), executors, VOTEQ);
-        this.hasReplicatedData = hasReplicatedData;
+        this.hasDataOf = hasDataOf;
         found = file.read();
         lost = found.condition() == FileCondition.DAMAGED
                 ? Optional.of(file.marker()
@@ -52,6 +56,7 @@ public final class FileRosterStore implements RosterStore {
                 : Optional.empty();
         final Identity stored = found.identity();
         written = stored.cluster().isKnown() && !found.clusterName().equals(clusterName) ? stored.renamed() : stored;
+        claimed = written;
     }
 
     @Override
@@ -80,11 +85,13 @@ public final class FileRosterStore implements RosterStore {
 
     @Override
     public boolean hasReplicatedData() {
-        return hasReplicatedData.getAsBoolean();
+        final Identity identity = claimed;
+        return hasDataOf.test(identity.isSettled() ? identity.cluster() : ClusterId.NONE);
     }
 
     @Override
     public void store(final RosterRecord record, final Runnable onStored) {
+        claimed = record.identity();
         writes.submit(() -> {
             write(record);
             onStored.run();

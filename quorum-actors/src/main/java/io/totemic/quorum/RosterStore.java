@@ -38,7 +38,10 @@ public interface RosterStore {
         return Optional.empty();
     }
 
-    /** Whether this node has the state of a map or another state machine, on disk or in memory. Does not block. */
+    /**
+     * Whether this node has the state of a map or another state machine, on disk or in memory. State of another cluster
+     * than that of its roster does not count. Does not block.
+     */
     default boolean hasReplicatedData() {
         return false;
     }

@@ -97,6 +97,12 @@ final class PeopleHistoryTest {
         assertPasses(23055013553L);
     }
 
+    /** Such a host crashed with the data of its new cluster beside its old roster, and neither cluster prevailed. */
+    @Test
+    void shouldGrowByAReusedHostThatCrashesBeforeItHasReplacedItsRoster() {
+        assertPasses(793523029009L);
+    }
+
     private static void assertPasses(final long seed) {
         final List<String> violations = new ArrayList<>();
         Histories.drawn(HistoryKind.PEOPLE, OptionalInt.empty()).run(seed, 1, outcome -> {
