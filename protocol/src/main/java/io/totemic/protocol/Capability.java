@@ -156,7 +156,10 @@ public enum Capability {
      * What release 0.6 adds: queues outlast an outage of their handlers, maps sweep the fences of past locks, calls of
      * {@code update} share a write, and the receiving end of a broken path is blamed.
      */
-    THIRD_EDITION(42);
+    THIRD_EDITION(42),
+
+    /** All that release 0.7 adds. The page "Compatibility" lists it. */
+    RELEASE_0_7(43);
 
     private final int number;
 

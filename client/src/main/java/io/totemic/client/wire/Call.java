@@ -81,7 +81,7 @@ public sealed interface Call {
      * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
      * needs the version after that of the last release, and must be null unless it is used.
      */
-    int VERSION = 8;
+    int VERSION = 9;
 
     /** The first version with sessions that outlive their node, and with all that belongs to them. */
     int LASTING_VERSION = 4;

@@ -165,7 +165,8 @@ public final class ApplicationRun {
                         .plus(Capability.LASTING_SESSIONS.number())
                         .plus(Capability.JOINT_GUARANTEES.number())
                         .plus(Capability.BUSY_NETWORKS.number())
-                        .plus(Capability.THIRD_EDITION.number());
+                        .plus(Capability.THIRD_EDITION.number())
+                        .plus(Capability.RELEASE_0_7.number());
                 cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));
             }
         }

@@ -147,7 +147,8 @@ final class Rollouts implements Episode {
         // Until its successor runs, the old process counts too.
         old = asOld ? old.plus(host) : old;
         cast.application().setKeeping(host, !asOld);
-        final Capabilities ofOld = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.THIRD_EDITION.number()));
+        final Capabilities ofOld = Capabilities.OWN.minus(
+                Capabilities.NONE.plus(Capability.THIRD_EDITION.number()).plus(Capability.RELEASE_0_7.number()));
         stage.cluster().act(new Action.Build(host, asOld ? ofOld : Capabilities.OWN));
         final TotemicNode former = stage.totemic(host);
         if (isKilled) {
