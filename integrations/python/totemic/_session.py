@@ -16,7 +16,7 @@ if TYPE_CHECKING:
     from ._consumers import Enrolment
     from ._locks import Lock
 
-VERSION = 8
+VERSION = 9
 OLDEST_VERSION = 7
 RETRY_TIME_VERSION = 8
 RESERVE_VERSION = 8
