@@ -44,7 +44,7 @@ class ReplicatedMap implements StateMachine<Map<String, String>, String, String>
 
     static Behavior<ReplicatedStateMachine.Command<Map<String, String>, String, String>> create(TotemicNode node) {
         return ReplicatedStateMachine.create(
-                node, "map", new ReplicatedMap(), ReplicationSettings.of(TEXT, ENTRIES).withReplicas(3));
+                node, "map", new ReplicatedMap(), ReplicationSettings.ofInMemory(TEXT, ENTRIES).withReplicas(3));
     }
 
     private static String put(Map<String, String> map, String command) {

@@ -36,9 +36,6 @@ public final class MapSettings<K, V> {
     /** Longer than a rolling restart or a healing partition interrupts a cluster with the default settings. */
     static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private static final ReplicationSettings<?, ?> IN_MEMORY =
-            ReplicationSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES);
-
     private enum Option {
         DIRECT_CALLBACKS,
         LEASED_READS,
@@ -72,45 +69,65 @@ public final class MapSettings<K, V> {
         this.options = options;
     }
 
-    /** A map that survives the end of all nodes, as that of {@code Coordinator.map} does. */
-    public static <K, V> MapSettings<K, V> ofDurable(final Class<K> keys, final Class<V> values) {
-        return of(keys, values).durable();
-    }
-
-    /** A map whose entries are gone when all nodes have ended. */
-    public static <K, V> MapSettings<K, V> ofInMemory(final Class<K> keys, final Class<V> values) {
-        return of(keys, values);
-    }
-
     /**
-     * A map <b>in memory</b>, unless {@link #durable()} follows. Prefer {@link #ofDurable} or {@link #ofInMemory}. Keys
-     * and values are serialised like messages of a group; see {@link TotemicNode#codecOf}.
+     * A map that survives the end of all nodes, as that of {@code Coordinator.map} does. Keys and values are serialised
+     * like messages of a group; see {@link TotemicNode#codecOf}.
      */
     public static <K, V> MapSettings<K, V> of(final Class<K> keys, final Class<V> values) {
-        return of(PayloadType.of(keys), PayloadType.of(values));
+        return ofInMemory(keys, values).durable();
     }
 
     /** The same with values of a generic type, such as {@code new PayloadType<List<Order>>() {}}. */
     public static <K, V> MapSettings<K, V> of(final Class<K> keys, final PayloadType<V> values) {
-        return of(PayloadType.of(keys), values);
+        return ofInMemory(keys, values).durable();
     }
 
     /** The same with keys and values of generic types. */
     public static <K, V> MapSettings<K, V> of(final PayloadType<K> keys, final PayloadType<V> values) {
-        return new MapSettings<>(
+        return ofInMemory(keys, values).durable();
+    }
+
+    /** The same with codecs of your own. */
+    public static <K, V> MapSettings<K, V> of(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
+        return ofInMemory(keys, values).durable();
+    }
+
+    /** The same as {@link #of(Class, Class)}. */
+    public static <K, V> MapSettings<K, V> ofDurable(final Class<K> keys, final Class<V> values) {
+        return of(keys, values);
+    }
+
+    /** A map whose entries are gone when all nodes have ended. */
+    public static <K, V> MapSettings<K, V> ofInMemory(final Class<K> keys, final Class<V> values) {
+        return ofInMemory(PayloadType.of(keys), PayloadType.of(values));
+    }
+
+    /** The same with values of a generic type. */
+    public static <K, V> MapSettings<K, V> ofInMemory(final Class<K> keys, final PayloadType<V> values) {
+        return ofInMemory(PayloadType.of(keys), values);
+    }
+
+    /** The same with keys and values of generic types. */
+    public static <K, V> MapSettings<K, V> ofInMemory(final PayloadType<K> keys, final PayloadType<V> values) {
+        return inMemory(
                 node -> node.codecOf(keys),
                 node -> node.codecOf(values),
-                LIMIT_BYTES,
-                PATIENCE,
-                IN_MEMORY,
                 PRIMITIVES.contains(keys.type()) ? Set.of(Option.PRIMITIVE_KEYS) : Set.of());
     }
 
-    /** Keys and values with these codecs. */
-    public static <K, V> MapSettings<K, V> of(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
+    /** The same with codecs of your own. */
+    public static <K, V> MapSettings<K, V> ofInMemory(final PayloadCodec<K> keys, final PayloadCodec<V> values) {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(values, "values");
-        return new MapSettings<>(node -> keys, node -> values, LIMIT_BYTES, PATIENCE, IN_MEMORY, Set.of());
+        return inMemory(node -> keys, node -> values, Set.of());
+    }
+
+    private static <K, V> MapSettings<K, V> inMemory(
+            final Function<TotemicNode, PayloadCodec<K>> keys,
+            final Function<TotemicNode, PayloadCodec<V>> values,
+            final Set<Option> options) {
+        final var replication = ReplicationSettings.ofInMemory(PayloadCodec.BYTES, PayloadCodec.BYTES);
+        return new MapSettings<>(keys, values, LIMIT_BYTES, PATIENCE, replication, options);
     }
 
     /**

@@ -81,8 +81,14 @@ public record ReplicationSettings<S, C>(
         this(commands, states, replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, windowBytes, null, null);
     }
 
-    /** The default settings: a replica on each node, and chunks of 64 KiB. */
+    /** The default settings: a {@linkplain #durable() durable} replica on each node, and chunks of 64 KiB. */
     public static <S, C> ReplicationSettings<S, C> of(final PayloadCodec<C> commands, final PayloadCodec<S> states) {
+        return ofInMemory(commands, states).durable();
+    }
+
+    /** The same for a state that is gone when all nodes have ended. */
+    public static <S, C> ReplicationSettings<S, C> ofInMemory(
+            final PayloadCodec<C> commands, final PayloadCodec<S> states) {
         return new ReplicationSettings<>(commands, states, 0, 64 * 1024, 4 * MEBIBYTE, 64 * MEBIBYTE, 4 * MEBIBYTE);
     }
 

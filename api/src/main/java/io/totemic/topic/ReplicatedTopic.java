@@ -47,8 +47,7 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
     @InternalApi
     public static <T> ReplicatedTopic<T> openShared(
             final TotemicNode node, final String name, final PayloadCodec<T> codec) {
-        return TopicEngine.get()
-                .open(node, name, TopicSettings.of(codec).durable().on(node), true);
+        return TopicEngine.get().open(node, name, TopicSettings.of(codec).on(node), true);
     }
 
     /**

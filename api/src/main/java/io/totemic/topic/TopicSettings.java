@@ -29,7 +29,7 @@ public final class TopicSettings<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration AGE_MAX = Duration.ofDays(3_650);
     private static final ReplicationSettings<?, ?> IN_MEMORY =
-            ReplicationSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES);
+            ReplicationSettings.ofInMemory(PayloadCodec.BYTES, PayloadCodec.BYTES);
 
     private final Function<TotemicNode, PayloadCodec<T>> values;
     private final Optional<Retention> retention;
@@ -47,32 +47,42 @@ public final class TopicSettings<T> {
         this.replication = replication;
     }
 
-    /** A topic that survives the end of all nodes, as that of {@code Coordinator.topic} does. */
-    public static <T> TopicSettings<T> ofDurable(final Class<T> values) {
-        return of(values).durable();
-    }
-
-    /** A topic whose events are gone when all nodes have ended. */
-    public static <T> TopicSettings<T> ofInMemory(final Class<T> values) {
-        return of(values);
-    }
-
     /**
-     * A topic <b>in memory</b>, unless {@link #durable()} follows. Prefer {@link #ofDurable} or {@link #ofInMemory}.
-     * Values are serialised like those of a map; see {@link TotemicNode#codecOf}.
+     * A topic that survives the end of all nodes, as that of {@code Coordinator.topic} does. Values are serialised like
+     * those of a map; see {@link TotemicNode#codecOf}.
      */
     public static <T> TopicSettings<T> of(final Class<T> values) {
-        return of(PayloadType.of(values));
+        return ofInMemory(values).durable();
     }
 
     /** The same with a generic type, such as {@code new PayloadType<List<Order>>() {}}. */
     public static <T> TopicSettings<T> of(final PayloadType<T> values) {
+        return ofInMemory(values).durable();
+    }
+
+    /** The same with a codec of your own. */
+    public static <T> TopicSettings<T> of(final PayloadCodec<T> values) {
+        return ofInMemory(values).durable();
+    }
+
+    /** The same as {@link #of(Class)}. */
+    public static <T> TopicSettings<T> ofDurable(final Class<T> values) {
+        return of(values);
+    }
+
+    /** A topic whose events are gone when all nodes have ended. */
+    public static <T> TopicSettings<T> ofInMemory(final Class<T> values) {
+        return ofInMemory(PayloadType.of(values));
+    }
+
+    /** The same with a generic type. */
+    public static <T> TopicSettings<T> ofInMemory(final PayloadType<T> values) {
         Objects.requireNonNull(values, "values");
         return new TopicSettings<>(node -> node.codecOf(values), Optional.empty(), TIMEOUT, IN_MEMORY);
     }
 
     /** The same with a codec of your own. */
-    public static <T> TopicSettings<T> of(final PayloadCodec<T> values) {
+    public static <T> TopicSettings<T> ofInMemory(final PayloadCodec<T> values) {
         Objects.requireNonNull(values, "values");
         return new TopicSettings<>(node -> values, Optional.empty(), TIMEOUT, IN_MEMORY);
     }

@@ -76,8 +76,8 @@ public final class NodeCoordinator implements Coordinator {
     @Override
     public <K, V> ReplicatedMap<K, V> map(final String given, final Class<K> keys, final Class<V> values) {
         final String name = resolve(given);
-        final Supplier<ReplicatedMap<K, V>> opener = () ->
-                ReplicatedMap.open(totemic, name, MapSettings.of(keys, values).durable());
+        final Supplier<ReplicatedMap<K, V>> opener =
+                () -> ReplicatedMap.open(totemic, name, MapSettings.of(keys, values));
         return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
     }
 
@@ -91,8 +91,7 @@ public final class NodeCoordinator implements Coordinator {
     @Override
     public <T> ReplicatedTopic<T> topic(final String given, final Class<T> values) {
         final String name = resolve(given);
-        final Supplier<ReplicatedTopic<T>> opener = () ->
-                ReplicatedTopic.open(totemic, name, TopicSettings.of(values).durable());
+        final Supplier<ReplicatedTopic<T>> opener = () -> ReplicatedTopic.open(totemic, name, TopicSettings.of(values));
         return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
     }
 

@@ -69,7 +69,7 @@ final class BlockingMapTest {
     }
 
     private static <V> ReplicatedMap<String, V> open(final String name, final Class<V> values) {
-        return ReplicatedMap.open(node.totemic(), name, MapSettings.of(String.class, values));
+        return ReplicatedMap.open(node.totemic(), name, MapSettings.ofInMemory(String.class, values));
     }
 
     private static <T> T get(final CompletionStage<T> stage) {
@@ -151,7 +151,7 @@ final class BlockingMapTest {
         final Map<String, byte[]> map = ReplicatedMap.open(
                         node.totemic(),
                         "large",
-                        MapSettings.of(String.class, byte[].class).withLimitBytes(3_500_000))
+                        MapSettings.ofInMemory(String.class, byte[].class).withLimitBytes(3_500_000))
                 .asMap();
         final Map<String, byte[]> all =
                 IntStream.range(0, 4).boxed().collect(Collectors.toMap(i -> "k" + i, i -> new byte[1_000_000]));
@@ -220,7 +220,7 @@ final class BlockingMapTest {
         final Map<String, Integer> map = ReplicatedMap.open(
                         node.totemic(),
                         "losing",
-                        MapSettings.of(String.class, Integer.class).withTimeout(Duration.ofSeconds(2)))
+                        MapSettings.ofInMemory(String.class, Integer.class).withTimeout(Duration.ofSeconds(2)))
                 .asMap();
         map.put("a", 0);
         final CountDownLatch isInside = new CountDownLatch(1);
@@ -374,8 +374,7 @@ final class BlockingMapTest {
 
     @Test
     void shouldRefuseASecondOpenOfADurableMapAtOnce() {
-        final MapSettings<String, Long> settings =
-                MapSettings.of(String.class, Long.class).durable();
+        final MapSettings<String, Long> settings = MapSettings.of(String.class, Long.class);
         final ReplicatedMap<String, Long> first = ReplicatedMap.open(node.totemic(), "twice", settings);
         first.asMap().put("a", 1L);
 

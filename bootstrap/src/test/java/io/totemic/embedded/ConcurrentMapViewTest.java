@@ -53,7 +53,7 @@ final class ConcurrentMapViewTest {
     @Test
     void shouldPassTheSuiteOfGuava() {
         final Map<String, String> map = ReplicatedMap.open(
-                        node.totemic(), "guava", MapSettings.of(String.class, String.class))
+                        node.totemic(), "guava", MapSettings.ofInMemory(String.class, String.class))
                 .asMap();
         final TestResult result = new TestResult();
         ConcurrentMapTestSuiteBuilder.using(new TestStringMapGenerator() {
@@ -94,7 +94,7 @@ final class ConcurrentMapViewTest {
     @Test
     void shouldReadAndWatchByKeyAndPrefix() throws Exception {
         final ReplicatedMap<String, Integer> map =
-                ReplicatedMap.open(node.totemic(), "watched", MapSettings.of(String.class, Integer.class));
+                ReplicatedMap.open(node.totemic(), "watched", MapSettings.ofInMemory(String.class, Integer.class));
         map.asMap().putAll(Map.of("a", 0, "é", 0, "é/1", 1, "é/long key", 2, "é0", 0));
         assertThat(map.local().startingWith("é/")).containsOnlyKeys("é/1", "é/long key");
 

@@ -68,7 +68,7 @@ final class LimitsTest {
             final Map<Integer, byte[]> map = ReplicatedMap.open(
                             NODE.totemic(),
                             "payments",
-                            MapSettings.of(Integer.class, byte[].class).withLimitBytes(100 * 1024))
+                            MapSettings.ofInMemory(Integer.class, byte[].class).withLimitBytes(100 * 1024))
                     .asMap();
             for (int key = 0; key < 10; key++) {
                 map.put(key, new byte[10_000]);

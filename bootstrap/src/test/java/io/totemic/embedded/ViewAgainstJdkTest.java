@@ -206,7 +206,7 @@ final class ViewAgainstJdkTest {
 
     private static <T> void compare(final EmbeddedNode node, final Kind<T> kind, final SplittableRandom random) {
         final ConcurrentMap<T, T> map = ReplicatedMap.open(
-                        node.totemic(), "map " + random.nextLong(), MapSettings.of(kind.type, kind.type))
+                        node.totemic(), "map " + random.nextLong(), MapSettings.ofInMemory(kind.type, kind.type))
                 .asMap();
         final ConcurrentMap<Integer, Integer> model = new ConcurrentHashMap<>();
         final Kind<Integer> numbers = kind(Integer.class, i -> i);

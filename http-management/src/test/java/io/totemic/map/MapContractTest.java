@@ -238,7 +238,9 @@ final class MapContractTest {
     @EnumSource
     void shouldEndACallAtItsOwnTimeoutAndNotNameThatOfTheMap(final Side side) {
         final var ofNode = ReplicatedMap.open(
-                node.totemic(), name, MapSettings.of(String.class, String.class).withDirectCallbacks());
+                node.totemic(),
+                name,
+                MapSettings.ofInMemory(String.class, String.class).withDirectCallbacks());
         final var map = side == Side.NODE ? ofNode : client.map(name, String.class, String.class);
         final CompletableFuture<Void> hangs = new CompletableFuture<>();
         final CompletableFuture<String> value = new CompletableFuture<>();

@@ -161,7 +161,7 @@ final class EverydayTypesTest {
             return ReplicatedMap.open(
                     node.totemic(),
                     type.toString().replace("io.totemic.EverydayTypesTest", ""),
-                    MapSettings.of(type, type).durable());
+                    MapSettings.of(type, type));
         }
 
         void write(final LoneNode node, final SplittableRandom random) {
@@ -341,8 +341,9 @@ final class EverydayTypesTest {
     private static <T> void assertRefused(
             final LoneNode node, final PayloadType<T> type, final T value, final String why) {
         try (ReplicatedMap<String, T> values =
-                        ReplicatedMap.open(node.totemic(), "values", MapSettings.of(String.class, type));
-                ReplicatedMap<T, T> keys = ReplicatedMap.open(node.totemic(), "keys", MapSettings.of(type, type))) {
+                        ReplicatedMap.open(node.totemic(), "values", MapSettings.ofInMemory(String.class, type));
+                ReplicatedMap<T, T> keys =
+                        ReplicatedMap.open(node.totemic(), "keys", MapSettings.ofInMemory(type, type))) {
             assertThatThrownBy(() -> get(values.put("a", value))).hasMessageContainingAll("REFUSED", why);
             assertThatThrownBy(() -> get(keys.get(value))).hasMessageContainingAll("REFUSED", why);
         }
@@ -351,8 +352,8 @@ final class EverydayTypesTest {
     @Test
     void shouldShareNothingMutable() throws Exception {
         try (LoneNode node = new LoneNode(directory)) {
-            final ReplicatedMap<byte[], byte[]> map =
-                    ReplicatedMap.open(node.totemic(), "bytes", MapSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES));
+            final ReplicatedMap<byte[], byte[]> map = ReplicatedMap.open(
+                    node.totemic(), "bytes", MapSettings.ofInMemory(PayloadCodec.BYTES, PayloadCodec.BYTES));
             final byte[] buffer = {1};
             final CompletionStage<Place> put = map.put(buffer, buffer);
             buffer[0] = 2;
@@ -392,10 +393,8 @@ final class EverydayTypesTest {
             }
         }
         try (LoneNode node = new LoneNode(directory)) {
-            final ReplicatedMap<Flagged, Integer> map = ReplicatedMap.open(
-                    node.totemic(),
-                    "flags",
-                    MapSettings.of(Flagged.class, Integer.class).durable());
+            final ReplicatedMap<Flagged, Integer> map =
+                    ReplicatedMap.open(node.totemic(), "flags", MapSettings.of(Flagged.class, Integer.class));
             final Flagged key = new Flagged(true, "a");
             assertThat(get(map.putIfAbsent(key, 5)).orElseThrow().value()).isEqualTo(1);
             assertThat(get(map.update(key, before -> before.orElseThrow() + 1)).value())

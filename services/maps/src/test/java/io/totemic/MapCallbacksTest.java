@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 final class MapCallbacksTest {
 
-    private static final MapSettings<Integer, Integer> NUMBERS = MapSettings.of(Integer.class, Integer.class);
+    private static final MapSettings<Integer, Integer> NUMBERS = MapSettings.ofInMemory(Integer.class, Integer.class);
 
     @Test
     void shouldShowAWriteBeforeItsAnswerAndLetACallbackWaitForItsBatch(@TempDir final Path directory) throws Exception {

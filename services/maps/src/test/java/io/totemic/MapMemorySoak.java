@@ -55,10 +55,7 @@ final class MapMemorySoak {
                 .isLessThanOrEqualTo(128);
         final List<LoneNode> nodes = List.of(start(1), start(2), start(3));
         final ReplicatedMap<Integer, byte[]> map = nodes.stream()
-                .map(node -> ReplicatedMap.open(
-                        node.totemic(),
-                        "soak",
-                        MapSettings.of(Integer.class, byte[].class).durable()))
+                .map(node -> ReplicatedMap.open(node.totemic(), "soak", MapSettings.of(Integer.class, byte[].class)))
                 .toList()
                 .get(0);
         final CountDownLatch over = new CountDownLatch(1);

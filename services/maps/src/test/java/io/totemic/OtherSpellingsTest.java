@@ -90,10 +90,7 @@ final class OtherSpellingsTest {
     }
 
     private static ReplicatedMap<Invoice, String> invoices(final LoneNode node) {
-        return ReplicatedMap.open(
-                node.totemic(),
-                "invoices",
-                MapSettings.of(Invoice.class, String.class).durable());
+        return ReplicatedMap.open(node.totemic(), "invoices", MapSettings.of(Invoice.class, String.class));
     }
 
     @Test
@@ -110,9 +107,7 @@ final class OtherSpellingsTest {
                 assertThat(map).hasSize(5);
 
                 final Map<Tile, String> tiles = ReplicatedMap.open(
-                                node.totemic(),
-                                "tiles",
-                                MapSettings.of(Tile.class, String.class).durable())
+                                node.totemic(), "tiles", MapSettings.of(Tile.class, String.class))
                         .asMap();
                 for (int x = 1; x <= 3; x++) {
                     final Tile tile = new Tile();
@@ -236,9 +231,7 @@ final class OtherSpellingsTest {
     private <K> void assertLeavesInvoicesAlone(final Class<K> type, final K key) throws Exception {
         try (LoneNode node = start("")) {
             final Map<K, String> map = ReplicatedMap.open(
-                            node.totemic(),
-                            "invoices",
-                            MapSettings.of(type, String.class).durable())
+                            node.totemic(), "invoices", MapSettings.of(type, String.class))
                     .asMap();
 
             assertThat(map.put(key, "new")).isNull();

@@ -73,8 +73,7 @@ final class StoredMapTest {
     }
 
     private static ReplicatedMap<String, Integer> open(final Totemic totemic) {
-        return ReplicatedMap.open(
-                totemic, "limits", MapSettings.of(String.class, Integer.class).durable());
+        return ReplicatedMap.open(totemic, "limits", MapSettings.of(String.class, Integer.class));
     }
 
     private static <T> T get(final CompletionStage<T> stage) throws Exception {

@@ -31,8 +31,9 @@ final class UnwritableLivesTest {
         final Path obstacle = Files.createDirectories(directory.resolve("lives_1.next/obstacle"));
         try (LoneNode node = new LoneNode(directory, "totemic.cluster.totem.token = 500")) {
             final Replicas replicas = node.totemic().replicas();
-            LoneNode.get(ReplicatedMap.open(node.totemic(), "orders", MapSettings.of(String.class, String.class))
-                    .put("key", "value"));
+            LoneNode.get(
+                    ReplicatedMap.open(node.totemic(), "orders", MapSettings.ofInMemory(String.class, String.class))
+                            .put("key", "value"));
             within(Duration.ofNanos(LIMIT_NS))
                     .until(() ->
                             !NodeResources.of(replicas).registry().sickNodes().isEmpty());

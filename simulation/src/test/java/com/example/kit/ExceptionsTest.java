@@ -215,7 +215,7 @@ final class ExceptionsTest {
                         node,
                         "ledger",
                         machine,
-                        ReplicationSettings.of(node.codecOf(Long.class), node.codecOf(Ledger.class)),
+                        ReplicationSettings.ofInMemory(node.codecOf(Long.class), node.codecOf(Ledger.class)),
                         node.codecOf(Long.class)));
         cluster.start().awaitOneRing().runFor(SECOND);
         for (int i = 0; i < 5; i++) {

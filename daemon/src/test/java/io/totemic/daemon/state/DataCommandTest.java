@@ -85,7 +85,8 @@ final class DataCommandTest {
     private List<ReplicatedMap<String, String>> openAll() {
         IntStream.rangeClosed(1, 3).forEach(this::orders);
         return cluster.nodes().stream()
-                .map(each -> ReplicatedMap.open(each.totemic(), "cache", MapSettings.of(String.class, String.class)))
+                .map(each ->
+                        ReplicatedMap.open(each.totemic(), "cache", MapSettings.ofInMemory(String.class, String.class)))
                 .toList();
     }
 

@@ -35,8 +35,7 @@ public final class CounterType implements StateType {
     public OpenState keep(final TotemicNode node, final String name) {
         final String group = KIND.checkedGroupOf(name);
         final var codecs = ReplicationSettings.of(CounterMachine.NUMBERS, CounterMachine.NUMBERS);
-        final var type =
-                ReplicatedType.of(group, new CounterMachine(), codecs.durable(), CounterMachine.NUMBERS, TIMEOUT);
+        final var type = ReplicatedType.of(group, new CounterMachine(), codecs, CounterMachine.NUMBERS, TIMEOUT);
         return NodeServices.of(node)
                 .openStates()
                 .open(group, true, () -> new ReplicatedService<>(node, type, () -> {}));

@@ -30,9 +30,7 @@ public final class AlertsNode {
     public static void main(final String[] arguments) throws IOException {
         final ActorSystem<Void> system = ExampleSystem.start(Behaviors.empty(), "alerts", arguments[0]);
         final Topic<Alert> alerts = ReplicatedTopic.open(
-                Totemic.get(system),
-                "alerts",
-                TopicSettings.of(Alert.class).withMaxEvents(100).durable());
+                Totemic.get(system), "alerts", TopicSettings.of(Alert.class).withMaxEvents(100));
         alerts.subscribe(From.oldest(), arguments.length > 1 ? arguments[1] : "", new TopicListener<Alert>() {
             @Override
             public void onEvent(final Place place, final String key, final Alert alert) {

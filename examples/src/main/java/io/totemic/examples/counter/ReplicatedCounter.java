@@ -105,7 +105,7 @@ public final class ReplicatedCounter {
                             GROUP,
                             new Sum(),
                             // After all nodes of an example were stopped, the counter begins at 0 again.
-                            ReplicationSettings.of(NUMBERS, NUMBERS).withNewLife(NewLife.WHEN_COMPLETE),
+                            ReplicationSettings.ofInMemory(NUMBERS, NUMBERS).withNewLife(NewLife.WHEN_COMPLETE),
                             NUMBERS,
                             PATIENCE),
                     "replica");

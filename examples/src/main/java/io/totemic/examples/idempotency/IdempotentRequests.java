@@ -16,8 +16,7 @@ import java.util.function.Supplier;
 /** Executes a request at most once for each idempotency key, and gives its first answer to all repetitions. */
 public final class IdempotentRequests {
 
-    private static final MapSettings<String, Execution> EXECUTIONS =
-            MapSettings.of(String.class, Execution.class).durable();
+    private static final MapSettings<String, Execution> EXECUTIONS = MapSettings.of(String.class, Execution.class);
 
     /** What the map has under a key; the answer is null until it is known. */
     public record Execution(String request, String answer) {}

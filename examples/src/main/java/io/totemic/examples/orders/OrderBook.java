@@ -50,7 +50,7 @@ public final class OrderBook implements StateMachine<Book, Order, OrderBook.Fill
                 node,
                 GROUP,
                 new OrderBook(),
-                ReplicationSettings.of(node.codecOf(Order.class), node.codecOf(Book.class)));
+                ReplicationSettings.ofInMemory(node.codecOf(Order.class), node.codecOf(Book.class)));
     }
 
     /** Sends orders to a book and emits the answers, in the order of the orders. */

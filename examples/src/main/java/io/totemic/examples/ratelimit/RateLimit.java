@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RateLimit {
 
     /** Permits are not worth a disk, nor an operator after all nodes have stopped. A client does not wait long. */
-    private static final MapSettings<Permit, Boolean> IN_USE = MapSettings.of(Permit.class, Boolean.class)
+    private static final MapSettings<Permit, Boolean> IN_USE = MapSettings.ofInMemory(Permit.class, Boolean.class)
             .withNewLife(NewLife.WHEN_QUORATE)
             .withTimeout(Duration.ofSeconds(2));
 

@@ -24,8 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 public final class SharedSettings {
 
     /** The settings are still there after all nodes were stopped. */
-    static final MapSettings<String, String> MAP =
-            MapSettings.of(String.class, String.class).durable();
+    static final MapSettings<String, String> MAP = MapSettings.of(String.class, String.class);
 
     private final ReplicatedMap<String, String> map;
 

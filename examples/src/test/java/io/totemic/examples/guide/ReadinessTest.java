@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 /** What the guide says of readiness, for maps and lock tables. {@code GET /ready} asks the same replicas. */
 final class ReadinessTest {
 
-    private static final MapSettings<String, String> TEXTS = MapSettings.of(String.class, String.class);
+    private static final MapSettings<String, String> TEXTS = MapSettings.ofInMemory(String.class, String.class);
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration FAIL_OVER = Duration.ofSeconds(30);
 

@@ -265,7 +265,7 @@ final class ContractTest {
                                 node,
                                 "divide",
                                 new PublicService.Divide(),
-                                ReplicationSettings.of(codec, codec),
+                                ReplicationSettings.ofInMemory(codec, codec),
                                 codec),
                         "replica")
                 .tell(ReplicaActors.execute(0L, answer::complete));
@@ -280,7 +280,7 @@ final class ContractTest {
     void shouldMergeTheChangesThatAWatcherIsTooSlowFor() throws Exception {
         start("");
         final ReplicatedMap<Integer, Integer> map =
-                ReplicatedMap.open(node, "map", MapSettings.of(Integer.class, Integer.class));
+                ReplicatedMap.open(node, "map", MapSettings.ofInMemory(Integer.class, Integer.class));
         final AtomicInteger events = new AtomicInteger();
         final Set<Integer> told = new TreeSet<>();
         final CompletableFuture<Done> hasAll = new CompletableFuture<>();
@@ -306,7 +306,7 @@ final class ContractTest {
     void shouldRefuseCallsBeyondTheBoundAtOnce() throws Exception {
         start(NO_QUORUM);
         final ReplicatedMap<String, byte[]> map =
-                ReplicatedMap.open(node, "map", MapSettings.of(String.class, byte[].class));
+                ReplicatedMap.open(node, "map", MapSettings.ofInMemory(String.class, byte[].class));
         final Locks locks = Locks.open(node, "locks");
         IntStream.range(0, 16).forEach(each -> map.put("a", new byte[1 << 20]));
         IntStream.range(0, PendingCalls.CALLS_MAX).forEach(each -> locks.acquire("key " + each, Mode.SHARED, null));

@@ -88,7 +88,8 @@ enum PublicService {
         Use open(final Totemic node, final List<Runnable> closing) {
             final PayloadCodec<Long> codec = node.codecOf(Long.class);
             final var replica = node.spawn(
-                    ExactlyOnce.create(node, "divide", new Divide(), ReplicationSettings.of(codec, codec), codec),
+                    ExactlyOnce.create(
+                            node, "divide", new Divide(), ReplicationSettings.ofInMemory(codec, codec), codec),
                     "replica");
             return code -> PublicService.<ReplicatedStateMachine.Answer<Long>>inActor(
                     node, code, client -> replica.tell(new ReplicatedStateMachine.Execute<>(1L, client)));
@@ -156,7 +157,7 @@ enum PublicService {
     TOPIC_PUBLISH {
         @Override
         Use open(final Totemic node, final List<Runnable> closing) {
-            final Topic<Long> topic = ReplicatedTopic.open(node, "published", TopicSettings.of(Long.class));
+            final Topic<Long> topic = ReplicatedTopic.open(node, "published", TopicSettings.ofInMemory(Long.class));
             closing.add(topic::close);
             return code -> topic.publish("a", 1L).thenRun(code);
         }
@@ -165,7 +166,7 @@ enum PublicService {
         @Override
         Use open(final Totemic node, final List<Runnable> closing) {
             final Topic<Long> topic = ReplicatedTopic.open(
-                    node, "heard", TopicSettings.of(Long.class).withMaxEvents(1));
+                    node, "heard", TopicSettings.ofInMemory(Long.class).withMaxEvents(1));
             closing.add(topic::close);
             topic.publish("a", 1L);
             return code -> {
@@ -390,7 +391,7 @@ enum PublicService {
     private static ReplicatedMap<String, Long> map(
             final Totemic node, final String name, final List<Runnable> closing) {
         final ReplicatedMap<String, Long> map =
-                ReplicatedMap.open(node, name, MapSettings.of(String.class, Long.class));
+                ReplicatedMap.open(node, name, MapSettings.ofInMemory(String.class, Long.class));
         closing.add(map::close);
         return map;
     }

@@ -25,9 +25,7 @@ final class NodeClaims implements JobClaims {
         this.totemic = totemic;
         // The scheduler's thread waits for the answers, so they must not wait for the application's callbacks.
         map = ReplicatedMap.open(
-                totemic,
-                name,
-                MapSettings.of(String.class, String.class).durable().withDirectCallbacks());
+                totemic, name, MapSettings.of(String.class, String.class).withDirectCallbacks());
     }
 
     @Override

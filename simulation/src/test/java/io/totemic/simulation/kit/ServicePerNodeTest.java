@@ -36,8 +36,7 @@ final class ServicePerNodeTest {
         final Members members;
 
         Shop(final TotemicNode node) {
-            sold = ReplicatedMap.open(
-                    node, "sold", MapSettings.of(String.class, Integer.class).durable());
+            sold = ReplicatedMap.open(node, "sold", MapSettings.of(String.class, Integer.class));
             locks = Locks.open(node, "shop");
             election = LeaderElection.open(node, "shop");
             members = Members.open(node, Map.of("role", "shop"));

@@ -72,7 +72,7 @@ final class MapCommand extends LargeStateScenario {
 
     private ReplicatedMap<String, byte[]> open(final int node) {
         final MapSettings<String, byte[]> settings =
-                MapSettings.of(String.class, byte[].class).withLimitBytes(LIMIT_BYTES);
+                MapSettings.ofInMemory(String.class, byte[].class).withLimitBytes(LIMIT_BYTES);
         return ReplicatedMap.open(Totemic.get(start(node)), "measured", isDurable ? settings.durable() : settings);
     }
 

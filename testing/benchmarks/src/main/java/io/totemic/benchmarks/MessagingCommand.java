@@ -83,10 +83,7 @@ final class MessagingCommand extends CrowdScenario {
 
     private void compareWithMap() throws InterruptedException {
         final List<ReplicatedMap<Integer, String>> maps = nodes.stream()
-                .map(node -> ReplicatedMap.open(
-                        node,
-                        "rival",
-                        MapSettings.of(Integer.class, String.class).durable()))
+                .map(node -> ReplicatedMap.open(node, "rival", MapSettings.of(Integer.class, String.class)))
                 .toList();
         final QueueLoad queue = new QueueLoad(openQueue("rival"), VALUE);
         final Side<Double> completed =
@@ -133,8 +130,7 @@ final class MessagingCommand extends CrowdScenario {
 
     private void compareSubscribers() throws InterruptedException {
         final List<ReplicatedTopic<String>> topics = nodes.stream()
-                .map(node -> ReplicatedTopic.open(
-                        node, "heard", TopicSettings.of(String.class).durable()))
+                .map(node -> ReplicatedTopic.open(node, "heard", TopicSettings.of(String.class)))
                 .toList();
         compare(
                 "a delivery among subscribers",

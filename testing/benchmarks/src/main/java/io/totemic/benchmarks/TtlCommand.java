@@ -67,9 +67,7 @@ final class TtlCommand extends LargeStateScenario {
     void measure() throws InterruptedException {
         final List<ReplicatedMap<String, String>> maps = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> ReplicatedMap.open(
-                        Totemic.get(start(node)),
-                        "timed",
-                        MapSettings.of(String.class, String.class).durable()))
+                        Totemic.get(start(node)), "timed", MapSettings.of(String.class, String.class)))
                 .toList();
         maps.forEach(map -> map.put("first", "", SHORT).toCompletableFuture().join());
         try {

@@ -43,7 +43,7 @@ final class WatchersCommand extends CrowdScenario {
         ScenarioFailure.unless(puts > 0, "--puts must be at least 1");
         final ReplicatedMap<String, String> map = IntStream.rangeClosed(1, NODES)
                 .mapToObj(node -> ReplicatedMap.open(
-                        Totemic.get(start(node)), "watched", MapSettings.of(String.class, String.class)))
+                        Totemic.get(start(node)), "watched", MapSettings.ofInMemory(String.class, String.class)))
                 .toList()
                 .get(0);
         callAll(WARM_UP_CALLS, i -> map.put("other", ""));

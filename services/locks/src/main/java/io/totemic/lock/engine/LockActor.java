@@ -95,7 +95,7 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
         requests = new LockRequests(resumption);
         shownTokens = new ShownTokens(NodeServices.of(node).resources().fencingTokens());
 
-        final var codecs = ReplicationSettings.of(LockMachine.CHANGES, LockMachine.STATES);
+        final var codecs = ReplicationSettings.ofInMemory(LockMachine.CHANGES, LockMachine.STATES);
         final var type = LockReplica.typeOf(LockType.SINGLES.groupOf(name), new LockMachine(), codecs);
         replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onNews);
         watch = replica.watch;

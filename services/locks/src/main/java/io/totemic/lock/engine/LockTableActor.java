@@ -195,7 +195,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         room = new TableRoom(NodeServices.of(node).budget(), LockEngine.TABLES.groupOf(name));
         readiness = NodeServices.of(node).registry().delay(LockEngine.TABLES.groupOf(name), NOT_IN_FORCE);
         holders = new Holders(context, node, new Leaving(), Receipt::new);
-        final var codecs = ReplicationSettings.of(LockTableMachine.CHANGES, LockTableMachine.STATES);
+        final var codecs = ReplicationSettings.ofInMemory(LockTableMachine.CHANGES, LockTableMachine.STATES);
         final var type = LockReplica.typeOf(LockEngine.TABLES.groupOf(name), new LockTableMachine(), codecs);
         replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
         watch = replica.watch;

@@ -72,7 +72,7 @@ public final class MapType implements StateType, MapEngine {
     /** The replica can store the map. Whether it does is decided by the applications that have it open. */
     @Override
     public OpenState keep(final TotemicNode node, final String name) {
-        final var any = MapSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES).durable();
+        final var any = MapSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES);
         final String group = MapStore.KIND.checkedGroupOf(name);
         return NodeServices.of(node).openStates().open(group, true, () -> new OpenMap(node, name, any.on(node)));
     }

@@ -99,8 +99,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
                         "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND),
                 new ShownValues(),
                 clock);
-        final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec())
-                .durable();
+        final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec());
         replica = new ReplicatedService<>(
                 node,
                 ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),

@@ -53,7 +53,7 @@ public final class TopicType implements StateType, TopicEngine {
     @Override
     public OpenState keep(final TotemicNode node, final String name) {
         final String group = TopicStore.KIND.checkedGroupOf(name);
-        final Choices<?> any = TopicSettings.of(PayloadCodec.BYTES).durable().on(node);
+        final Choices<?> any = TopicSettings.of(PayloadCodec.BYTES).on(node);
         return NodeServices.of(node).openStates().open(group, true, () -> new ProxyTopic(node, group, any));
     }
 

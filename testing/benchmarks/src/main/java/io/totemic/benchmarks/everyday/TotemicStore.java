@@ -30,7 +30,8 @@ final class TotemicStore implements Store {
         maps = IntStream.range(0, MAPS)
                 .mapToObj(map -> isDurable
                         ? node.map("m" + map, String.class, Long.class)
-                        : ReplicatedMap.open(node.totemic(), "m" + map, MapSettings.of(String.class, Long.class)))
+                        : ReplicatedMap.open(
+                                node.totemic(), "m" + map, MapSettings.ofInMemory(String.class, Long.class)))
                 .map(ReplicatedMap::asMap)
                 .toList();
     }

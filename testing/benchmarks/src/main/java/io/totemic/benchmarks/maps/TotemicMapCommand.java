@@ -39,7 +39,7 @@ public final class TotemicMapCommand implements Callable<Integer> {
                 LoopbackNodes.start(options.node, options.addresses, options.port, options.stateDirectory());
         Runtime.getRuntime().addShutdownHook(new Thread(() -> LoopbackNodes.stop(system), "leave"));
         Child.report("STARTED");
-        final MapSettings<String, byte[]> usual = MapSettings.of(String.class, byte[].class);
+        final MapSettings<String, byte[]> usual = MapSettings.ofInMemory(String.class, byte[].class);
         final MapSettings<String, byte[]> plain = isDirect ? usual.withDirectCallbacks() : usual;
         final MapSettings<String, byte[]> settings =
                 isLeased ? plain.withLeasedReads() : isByMajority ? plain.withMajorityConfirmation() : plain;

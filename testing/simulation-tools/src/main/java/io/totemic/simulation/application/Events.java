@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  */
 final class Events implements Workload {
     /** With a size of its own, a topic does not give way in a small budget, and must keep every event. */
-    static final TopicSettings<String> SETTINGS = TopicSettings.of(String.class).withMaxBytes(8L << 20);
+    static final TopicSettings<String> SETTINGS =
+            TopicSettings.ofInMemory(String.class).withMaxBytes(8L << 20);
 
     private static final String TOPIC = "news";
 

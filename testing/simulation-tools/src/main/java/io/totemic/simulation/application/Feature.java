@@ -109,8 +109,7 @@ final class Feature {
                 yield new Handle(queue::put, queue::close, queue::destroy);
             }
             case TOPIC -> {
-                final Topic<String> topic = ReplicatedTopic.open(
-                        node, name, TopicSettings.of(String.class).durable());
+                final Topic<String> topic = ReplicatedTopic.open(node, name, TopicSettings.of(String.class));
                 yield new Handle(value -> topic.publish("", value), topic::close, topic::destroy);
             }
             case MACHINE -> {
@@ -118,11 +117,7 @@ final class Feature {
                 final var service = new ReplicatedService<>(
                         node,
                         ReplicatedType.of(
-                                name,
-                                new Journal(),
-                                ReplicationSettings.of(texts, texts).durable(),
-                                texts,
-                                TUNED_TIMEOUT),
+                                name, new Journal(), ReplicationSettings.of(texts, texts), texts, TUNED_TIMEOUT),
                         () -> {});
                 yield new Handle(value -> service.execute(Draft.of(value)), service::close, null);
             }

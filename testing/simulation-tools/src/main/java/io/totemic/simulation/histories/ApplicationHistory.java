@@ -42,8 +42,7 @@ final class ApplicationHistory implements History {
                 new Surroundings(
                         this::fileOf,
                         Duration.ofMillis(variation.silenceMs()),
-                        variation.applyTo(
-                                MapSettings.of(String.class, String.class).durable()),
+                        variation.applyTo(MapSettings.of(String.class, String.class)),
                         new SideFaults(cluster, variation)::step),
                 scope);
         final List<String> violations = run.run().stream().toList();

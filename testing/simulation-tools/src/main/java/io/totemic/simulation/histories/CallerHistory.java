@@ -77,7 +77,7 @@ final class CallerHistory implements History {
     @Override
     public List<String> run() {
         final MapSettings<Integer, Integer> inMemory =
-                MapSettings.of(Integer.class, Integer.class).withNewLife(NewLife.WHEN_COMPLETE);
+                MapSettings.ofInMemory(Integer.class, Integer.class).withNewLife(NewLife.WHEN_COMPLETE);
         final MapSettings<Integer, Integer> settings = cluster.random().nextBoolean() ? inMemory.durable() : inMemory;
         cluster.spawnOnEach("caller", node -> stepping(node, variation.applyTo(settings)));
         cluster.start().awaitOneRing().runFor(FIRST);

@@ -74,7 +74,7 @@ final class DurableChain implements StateMachine<DurableChain.State, Long, Durab
 
     /** With chunks so short that a transfer has several. */
     static final ReplicationSettings<State, Long> SETTINGS =
-            ReplicationSettings.of(COMMANDS, STATES).withChunkBytes(24);
+            ReplicationSettings.ofInMemory(COMMANDS, STATES).withChunkBytes(24);
 
     private final List<Link> links = new ArrayList<>(List.of(new Link(0, 0, ROUND, Place.NONE)));
     private final Map<Link, Integer> numbers = new HashMap<>();

@@ -89,7 +89,7 @@ final class LargeMapHistory implements History {
     @Override
     public List<String> run() {
         final TransferFaults faults = new TransferFaults(cluster);
-        return history.run(MapSettings.of(KEYS, values).withLimitBytes((ENTRIES + 1L) * ENTRY_BYTES), maps -> {
+        return history.run(MapSettings.ofInMemory(KEYS, values).withLimitBytes((ENTRIES + 1L) * ENTRY_BYTES), maps -> {
             final ReplicatedMap<String, Long> map = ReplicatedMap.of(maps.on(TransferFaults.STEADY));
             for (long entry = 1; entry <= ENTRIES; entry++) {
                 cluster.await(map.put("large/" + entry, -entry), WRITE_MAX);

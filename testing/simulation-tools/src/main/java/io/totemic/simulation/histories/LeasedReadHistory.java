@@ -92,7 +92,7 @@ final class LeasedReadHistory implements History {
 
     @Override
     public List<String> run() {
-        final MapSettings<String, Long> inMemory = MapSettings.of(String.class, Long.class);
+        final MapSettings<String, Long> inMemory = MapSettings.ofInMemory(String.class, Long.class);
         final MapSettings<String, Long> settings = (isDurable ? inMemory.durable() : inMemory).withLeasedReads();
         cluster.all().forEach(node -> cluster.host(node.value()).drift(random.nextBoolean() ? 0 : DRIFT_PER_MILLE));
         cluster.spawnOnEach(

@@ -146,7 +146,7 @@ final class MapHistory implements History {
     }
 
     private ReplicationSettings<SortedMap<Integer, Long>, MapMachine.Change> settings() {
-        final var usual = ReplicationSettings.of(MapMachine.CHANGES, countingReceived());
+        final var usual = ReplicationSettings.ofInMemory(MapMachine.CHANGES, countingReceived());
         return new ReplicationSettings<>(
                 usual.commands(),
                 usual.states(),

@@ -73,7 +73,7 @@ final class RollingRestarts implements History {
         }
 
         private ReplicationSettings<Long, Long> settings() {
-            return ReplicationSettings.of(numbers(0), numbers(ballast));
+            return ReplicationSettings.ofInMemory(numbers(0), numbers(ballast));
         }
     }
 

@@ -192,7 +192,7 @@ final class SequencerHistory implements History {
     }
 
     private void open(final TotemicNode node) {
-        final MapSettings<Long, byte[]> plain = MapSettings.of(Long.class, byte[].class);
+        final MapSettings<Long, byte[]> plain = MapSettings.ofInMemory(Long.class, byte[].class);
         final MapSettings<Long, byte[]> settings =
                 switch (confirmedBy) {
                     case ALL -> plain;

@@ -146,7 +146,7 @@ final class SharedMapHistory implements History {
                     MapSettings.of(String.class, Long.class).durable(LOG_BYTES),
                     maps -> faults.inject(FAULTS, new SideFaults(cluster, variation)));
         }
-        return run(MapSettings.of(String.class, Long.class), maps -> {
+        return run(MapSettings.ofInMemory(String.class, Long.class), maps -> {
             final CarefulFaults faults = new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
                     .with(variation)
                     .withClockJumps()

@@ -124,7 +124,8 @@ final class SickHistory implements History {
     @Override
     public List<String> run() {
         configure();
-        final MapSettings<String, String> inMemory = variation.applyTo(MapSettings.of(String.class, String.class));
+        final MapSettings<String, String> inMemory =
+                variation.applyTo(MapSettings.ofInMemory(String.class, String.class));
         final MapSettings<String, String> settings = isDurable ? inMemory.durable() : inMemory;
         final ServicePerNode<ReplicatedMap<String, String>> maps =
                 cluster.openOnEach(node -> ReplicatedMap.open(node, "orders", settings));

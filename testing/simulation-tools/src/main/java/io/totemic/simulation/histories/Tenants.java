@@ -92,7 +92,7 @@ final class Tenants {
     }
 
     Tenants(final SimulatedCluster cluster, final String prefix, final Variation variation) {
-        settings = variation.applyTo(MapSettings.of(TEXT, TEXT).durable().withTimeout(Duration.ofSeconds(1)));
+        settings = variation.applyTo(MapSettings.of(TEXT, TEXT).withTimeout(Duration.ofSeconds(1)));
         this.cluster = cluster;
         this.prefix = prefix;
         cluster.spawnOnEach("tenant", node -> {

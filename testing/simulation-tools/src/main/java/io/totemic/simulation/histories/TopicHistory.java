@@ -192,8 +192,9 @@ final class TopicHistory implements History {
     }
 
     private TopicSettings<Long> settings(final PayloadCodec<Long> codec) {
-        final TopicSettings<Long> bounded =
-                TopicSettings.of(codec).withMaxEvents(retention.events()).withMaxBytes(retention.bytes());
+        final TopicSettings<Long> bounded = TopicSettings.ofInMemory(codec)
+                .withMaxEvents(retention.events())
+                .withMaxBytes(retention.bytes());
         final TopicSettings<Long> aged =
                 retention.ageTicks() == 0 ? bounded : bounded.withMaxAge(Duration.ofSeconds(retention.ageTicks()));
         return switch (storage) {

@@ -127,15 +127,9 @@ final class WaitingHistory implements History {
         final WorkQueue<String> queue = ReplicatedQueue.open(node, NAME, QueueSettings.of(String.class));
         queue.consume(4, job -> Optional.ofNullable(jobs.remove(job.value())).ifPresent(this::onEnded));
         return new Services(
-                ReplicatedMap.open(
-                        node, NAME, MapSettings.of(String.class, String.class).durable()),
+                ReplicatedMap.open(node, NAME, MapSettings.of(String.class, String.class)),
                 queue,
-                ReplicatedTopic.open(
-                        node,
-                        NAME,
-                        TopicSettings.of(String.class)
-                                .withMaxAge(Duration.ofSeconds(AGE_S))
-                                .durable()));
+                ReplicatedTopic.open(node, NAME, TopicSettings.of(String.class).withMaxAge(Duration.ofSeconds(AGE_S))));
     }
 
     private boolean allServe() {

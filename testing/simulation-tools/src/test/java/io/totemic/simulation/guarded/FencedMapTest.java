@@ -38,8 +38,7 @@ final class FencedMapTest {
     private static final Place LATER = new Place(12, 5);
 
     private static ServicePerNode<ReplicatedMap<String, Long>> openOnEach(final SimulatedCluster cluster) {
-        return cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "stock", MapSettings.of(String.class, Long.class).durable()));
+        return cluster.openOnEach(node -> ReplicatedMap.open(node, "stock", MapSettings.of(String.class, Long.class)));
     }
 
     private static Throwable failureOf(final SimulatedCluster cluster, final CompletionStage<?> call) {

@@ -49,8 +49,8 @@ final class WritesUnderLockTest {
     private void onThreeNodes(final Runnable test) {
         THREE.check(simulated -> {
             cluster = simulated;
-            maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                    node, "stock", MapSettings.of(String.class, String.class).durable()));
+            maps = cluster.openOnEach(
+                    node -> ReplicatedMap.open(node, "stock", MapSettings.of(String.class, String.class)));
             locks = cluster.openOnEach(node -> Locks.open(node, "locks"));
             cluster.start().await(maps.on(3).put("shoes", "first"), LONG);
             test.run();
@@ -150,8 +150,8 @@ final class WritesUnderLockTest {
         onThreeNodes(() -> {
             final ServicePerNode<WorkQueue<String>> queues =
                     cluster.openOnEach(node -> ReplicatedQueue.open(node, "mails", QueueSettings.of(String.class)));
-            final var topics =
-                    cluster.openOnEach(node -> ReplicatedTopic.open(node, "news", TopicSettings.of(String.class)));
+            final var topics = cluster.openOnEach(
+                    node -> ReplicatedTopic.open(node, "news", TopicSettings.ofInMemory(String.class)));
             cluster.await(queues.on(3).counts(), LONG);
             cluster.await(topics.on(3).publish("", "first"), LONG);
             acquire(3);

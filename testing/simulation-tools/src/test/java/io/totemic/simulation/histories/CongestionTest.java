@@ -49,7 +49,7 @@ class CongestionTest {
     private ServicePerNode<ReplicatedMap<String, String>> maps;
 
     private void start(final SimulatedCluster given) {
-        start(given, MapSettings.of(String.class, String.class));
+        start(given, MapSettings.ofInMemory(String.class, String.class));
     }
 
     private void startDurable(final SimulatedCluster given) {

@@ -51,8 +51,8 @@ final class HiddenSicknessTest {
     /** Node 1 becomes the sequencer, and node 2 forwards its writes. */
     @SuppressWarnings("FutureReturnValueIgnored") // only the traffic matters
     private void keepAMapBusy() {
-        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "stock", MapSettings.of(String.class, String.class).durable()));
+        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "stock", MapSettings.of(String.class, String.class)));
         cluster.await(maps.on(1).put("a", ""), MINUTE);
         cluster.every(Duration.ofMillis(100), () -> maps.on(1).put("a", "")).runFor(Duration.ofSeconds(3));
         cluster.every(Duration.ofSeconds(1), () -> maps.on(2).put("b", ""));

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("virtual")
 final class LeasedReadsTest {
 
-    private static final MapSettings<String, Long> ORDERED = MapSettings.of(String.class, Long.class);
+    private static final MapSettings<String, Long> ORDERED = MapSettings.ofInMemory(String.class, Long.class);
     private static final MapSettings<String, Long> LEASED = ORDERED.withLeasedReads();
     private static final Duration A_WHILE = Duration.ofSeconds(15);
     private static final Duration SOON = Duration.ofMillis(500);

@@ -34,7 +34,7 @@ final class RestartedReplicaTest {
     void shouldServeAgain(final SimulatedCluster cluster) {
         final PerNode<Command<Long, Long, Long>> replicas = cluster.spawnOnEach("sum", node -> {
             final ReplicationSettings<Long, Long> inMemory =
-                    ReplicationSettings.of(node.codecOf(Long.class), node.codecOf(Long.class));
+                    ReplicationSettings.ofInMemory(node.codecOf(Long.class), node.codecOf(Long.class));
             return Behaviors.supervise(ReplicatedStateMachine.create(
                             node,
                             "sum",

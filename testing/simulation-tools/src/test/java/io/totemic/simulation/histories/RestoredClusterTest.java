@@ -58,8 +58,8 @@ final class RestoredClusterTest {
         cluster = simulated;
         final ClusterFile file = ClusterFile.of("shop", 1, 1, 1);
         file.nodes().forEach(node -> cluster.host(node).edit(file.config()));
-        maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "orders", MapSettings.of(String.class, String.class).durable()));
+        maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
         cluster.start();
         monday = take(MONDAY, "Monday");
         tuesday = take(TUESDAY, "Tuesday");

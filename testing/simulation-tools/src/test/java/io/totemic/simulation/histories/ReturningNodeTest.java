@@ -30,7 +30,7 @@ import org.agrona.LangUtil;
 /** A node that has missed a few writes of a large map receives only those. */
 final class ReturningNodeTest {
 
-    private static final MapSettings<String, byte[]> IN_MEMORY = MapSettings.of(String.class, byte[].class);
+    private static final MapSettings<String, byte[]> IN_MEMORY = MapSettings.ofInMemory(String.class, byte[].class);
     private static final Duration A_WHILE = Duration.ofSeconds(20);
     private static final int MISSED = 20;
     private static final int VALUE_BYTES = 1_000;
@@ -138,7 +138,7 @@ final class ReturningNodeTest {
                         node,
                         "it",
                         new Register(node.self().value() == 3 ? onThird : () -> {}),
-                        ReplicationSettings.of(PayloadCodec.BYTES, PayloadCodec.BYTES)));
+                        ReplicationSettings.ofInMemory(PayloadCodec.BYTES, PayloadCodec.BYTES)));
         cluster.start().awaitOneRing().runFor(Duration.ofSeconds(1));
         cluster.partition(SimulatedCluster.nodes(1, 2)).runFor(Duration.ofSeconds(4));
         for (int i = 0; i < MISSED; i++) {

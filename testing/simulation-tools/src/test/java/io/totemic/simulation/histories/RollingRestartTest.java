@@ -95,6 +95,6 @@ final class RollingRestartTest {
         return cluster.spawnOnEach(
                 "keeper",
                 node -> ReplicatedStateMachine.create(
-                        node, "keeper", new Keep(), ReplicationSettings.of(BYTES, BYTES)));
+                        node, "keeper", new Keep(), ReplicationSettings.ofInMemory(BYTES, BYTES)));
     }
 }

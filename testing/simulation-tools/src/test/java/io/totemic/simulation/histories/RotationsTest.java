@@ -40,7 +40,7 @@ final class RotationsTest {
     @SimulatedTest(seeds = 2)
     void shouldAnswerWritesAndReadsOneRotationAfterTheTokenCame(final SimulatedCluster simulated) {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
-                "map", node -> ReplicatedMap.create(node, "it", MapSettings.of(String.class, String.class)));
+                "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));
         start(simulated);
         final ReplicatedMap<String, String> map = ReplicatedMap.of(maps.on(2));
         cluster.await(map.read(), A_WHILE);
@@ -62,7 +62,7 @@ final class RotationsTest {
     @SimulatedTest(seeds = 2)
     void shouldAnswerALoneWriterOnceInEachRotation(final SimulatedCluster simulated) {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
-                "map", node -> ReplicatedMap.create(node, "it", MapSettings.of(String.class, String.class)));
+                "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));
         start(simulated);
         final ReplicatedMap<String, String> map = ReplicatedMap.of(maps.on(2));
         final int writes = 50;

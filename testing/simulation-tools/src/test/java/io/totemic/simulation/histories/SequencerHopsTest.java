@@ -28,7 +28,7 @@ final class SequencerHopsTest {
 
     private static final Duration HOP = Duration.ofMillis(10);
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final MapSettings<String, String> PLAIN = MapSettings.of(String.class, String.class);
+    private static final MapSettings<String, String> PLAIN = MapSettings.ofInMemory(String.class, String.class);
 
     private final Map<Integer, List<Duration>> latencies = new TreeMap<>();
     private SimulatedCluster cluster;

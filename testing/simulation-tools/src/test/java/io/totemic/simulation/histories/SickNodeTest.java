@@ -47,8 +47,8 @@ class SickNodeTest {
 
     private void start(final SimulatedCluster given, final int... healthy) {
         cluster = given;
-        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "orders", MapSettings.of(String.class, String.class).durable()));
+        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
         cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
         service = new ServiceWatch(cluster, maps);
         service.watch(nodes(healthy));

@@ -65,8 +65,8 @@ final class TwoSickOfFiveTest {
     }
 
     private void run() {
-        final var maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "m", MapSettings.of(String.class, String.class).durable()));
+        final var maps =
+                cluster.openOnEach(node -> ReplicatedMap.open(node, "m", MapSettings.of(String.class, String.class)));
         cluster.start().awaitOneRing().await(maps.on(3).put("k", ""), Duration.ofMinutes(1));
         written = cluster.runFor(Duration.ofSeconds(7)).now();
         repeat(Duration.ofMillis(400), () -> maps.on(3).put("k", "").thenRun(() -> written = cluster.now()));

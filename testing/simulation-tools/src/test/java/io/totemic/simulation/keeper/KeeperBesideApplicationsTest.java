@@ -162,7 +162,7 @@ final class KeeperBesideApplicationsTest {
     @SimulatedTest(seeds = 1)
     void shouldPassOnKeysOfAnyClassAndLeaveTheLimitToTheWriters(final SimulatedCluster cluster) {
         final KeptCluster kept = new KeptCluster(cluster, 3);
-        final var settings = MapSettings.of(Seat.class, String.class).durable().withLimitBytes(1_000);
+        final var settings = MapSettings.of(Seat.class, String.class).withLimitBytes(1_000);
         final var map = kept.open(1, settings);
         kept.open(2, settings);
         cluster.await(map.read(), SOON);
@@ -316,7 +316,7 @@ final class KeeperBesideApplicationsTest {
                         node,
                         "own",
                         echo,
-                        ReplicationSettings.of(node.codecOf(String.class), node.codecOf(String.class))));
+                        ReplicationSettings.ofInMemory(node.codecOf(String.class), node.codecOf(String.class))));
 
         cluster.runFor(SOON);
 

@@ -25,7 +25,7 @@ public final class KeptCluster {
     static final Duration A_WHILE = Duration.ofSeconds(15);
     public static final String MAP = "totemic.map/it";
     static final MapSettings<String, String> IN_MEMORY =
-            MapSettings.of(String.class, String.class).withTimeout(Duration.ofSeconds(12));
+            MapSettings.ofInMemory(String.class, String.class).withTimeout(Duration.ofSeconds(12));
     public static final MapSettings<String, String> DURABLE = IN_MEMORY.durable();
 
     private final SimulatedCluster cluster;

@@ -33,7 +33,7 @@ final class UnequalTimeoutsTest {
             final SimulatedCluster cluster = new SeedRun(simulation, 1, settings(tokenOfOthers)).cluster();
             cluster.host(1).edit(settings(tokenOfFirst).cluster());
             final var maps = cluster.openOnEach(
-                    node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
+                    node -> ReplicatedMap.open(node, "orders", MapSettings.ofInMemory(String.class, String.class)));
             final var ring = cluster.start().awaitOneRing().view(1).ringId();
 
             for (final NodeId writer : cluster.all()) {

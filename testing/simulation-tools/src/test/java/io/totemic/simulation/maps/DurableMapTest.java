@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 final class DurableMapTest {
 
     private static final MapSettings<String, Integer> IN_MEMORY =
-            MapSettings.of(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
+            MapSettings.ofInMemory(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
     private static final MapSettings<String, Integer> DURABLE = IN_MEMORY.durable();
     private static final String GROUP = "totemic.map/numbers";
     private static final Duration SOON = Duration.ofSeconds(1);

@@ -25,7 +25,7 @@ final class ManyCallsTest {
 
     private static ReplicatedMap<String, String> open(final SimulatedCluster cluster) {
         final MapSettings<String, String> settings =
-                MapSettings.of(String.class, String.class).withTimeout(PATIENCE);
+                MapSettings.ofInMemory(String.class, String.class).withTimeout(PATIENCE);
         final PerNode<ReplicatedMap.Command<String, String>> maps =
                 cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "it", settings));
         cluster.start().awaitOneRing().runFor(PATIENCE);

@@ -38,7 +38,7 @@ final class MapContentionTest {
 
     private static List<ReplicatedMap<String, Long>> open(final SimulatedCluster cluster) {
         final MapSettings<String, Long> settings =
-                MapSettings.of(String.class, Long.class).withTimeout(TIMEOUT);
+                MapSettings.ofInMemory(String.class, Long.class).withTimeout(TIMEOUT);
         final PerNode<ReplicatedMap.Command<String, Long>> actors = cluster.spawnOnEach(
                 "map",
                 node -> ReplicatedMap.create(node, "prices", cluster.seed() % 2 == 0 ? settings.durable() : settings));

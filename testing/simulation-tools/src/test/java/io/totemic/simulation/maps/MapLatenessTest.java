@@ -40,9 +40,7 @@ final class MapLatenessTest {
     private void open(final SimulatedCluster simulated) {
         cluster = simulated;
         actors = cluster.spawnOnEach(
-                "map",
-                node -> ReplicatedMap.create(
-                        node, "timed", MapSettings.of(String.class, Long.class).durable()));
+                "map", node -> ReplicatedMap.create(node, "timed", MapSettings.of(String.class, Long.class)));
         cluster.start().awaitOneRing();
         IntStream.rangeClosed(1, 3).forEach(node -> maps.put(node, ReplicatedMap.of(actors.on(node))));
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(5_000_000L, 10_000_000L));

@@ -30,7 +30,7 @@ final class MapReleasesTest {
 
     private static ReplicatedMap<String, String> open(final SimulatedCluster cluster, final int node) {
         final MapSettings<String, String> settings =
-                MapSettings.of(String.class, String.class).withTimeout(Duration.ofSeconds(3));
+                MapSettings.ofInMemory(String.class, String.class).withTimeout(Duration.ofSeconds(3));
         return ReplicatedMap.of(cluster.spawn(
                 node,
                 "map",
@@ -186,7 +186,7 @@ final class MapReleasesTest {
     void shouldEraseTheFileOfANodeThatNowHasItInMemory(final SimulatedCluster cluster) {
         final ReplicatedMap<String, String> map = filled(cluster).get(0);
         cluster.restart(3).awaitOneRing();
-        ReplicatedMap.open(cluster.totemic(3), "it", MapSettings.of(String.class, String.class));
+        ReplicatedMap.open(cluster.totemic(3), "it", MapSettings.ofInMemory(String.class, String.class));
 
         cluster.runFor(SOON).await(map.destroy(), A_WHILE);
 

@@ -53,20 +53,12 @@ final class MixedSpellingsTest {
                     return keys.decode(bytes);
                 }
             };
-            return ReplicatedMap.create(
-                    node,
-                    "seats",
-                    MapSettings.of(plain, node.codecOf(String.class)).durable());
+            return ReplicatedMap.create(node, "seats", MapSettings.of(plain, node.codecOf(String.class)));
         }));
         newer.clear();
         for (int id = 2; id <= 3; id++) {
             newer.add(ReplicatedMap.of(cluster.spawn(
-                    id,
-                    "map",
-                    node -> ReplicatedMap.create(
-                            node,
-                            "seats",
-                            MapSettings.of(Seat.class, String.class).durable()))));
+                    id, "map", node -> ReplicatedMap.create(node, "seats", MapSettings.of(Seat.class, String.class)))));
         }
     }
 

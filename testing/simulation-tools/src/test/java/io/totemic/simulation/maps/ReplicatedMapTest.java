@@ -50,7 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class ReplicatedMapTest {
 
     private static final MapSettings<String, Integer> SETTINGS =
-            MapSettings.of(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
+            MapSettings.ofInMemory(String.class, Integer.class).withTimeout(Duration.ofSeconds(12));
 
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(15);

@@ -181,7 +181,7 @@ final class GrowingTokensTest {
         TWO.check(cluster -> {
             giveHosts(cluster);
             final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
-                    node -> ReplicatedMap.open(node, "names", MapSettings.of(String.class, String.class)));
+                    node -> ReplicatedMap.open(node, "names", MapSettings.ofInMemory(String.class, String.class)));
             cluster.start().await(maps.on(1).put("key", "shared"), LONG);
             cluster.partition(nodes(1), nodes(2)).runFor(Duration.ofSeconds(20));
             cluster.kill(1).runFor(Duration.ofSeconds(1)).start(1).runFor(Duration.ofSeconds(20));

@@ -33,8 +33,7 @@ final class UnconfirmedPlacesTest {
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final int WRITES_UNTIL_SEQUENCER = 10;
     private static final Seeds THREE = Seeds.ofNodes(3).count(1).totem("totemic.silence", "900");
-    private static final MapSettings<String, String> DURABLE =
-            MapSettings.of(String.class, String.class).durable();
+    private static final MapSettings<String, String> DURABLE = MapSettings.of(String.class, String.class);
 
     /** A sequencer applies its own durable writes before any other node has them. */
     private static void cutOffAsSequencer(final SimulatedCluster cluster, final Supplier<CompletionStage<?>> write) {

@@ -34,7 +34,7 @@ final class BlockedReplicaTest {
     private static final Duration GAP_MAX = Duration.ofSeconds(3);
     private static final Duration A_WHILE = Duration.ofSeconds(5);
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    private static final MapSettings<String, String> IN_MEMORY = MapSettings.of(String.class, String.class);
+    private static final MapSettings<String, String> IN_MEMORY = MapSettings.ofInMemory(String.class, String.class);
 
     private SimulatedCluster cluster;
     private ServicePerNode<ReplicatedMap<String, String>> maps;

@@ -68,7 +68,7 @@ final class BlockingStateMachineTest {
                                 node,
                                 "sum",
                                 sum,
-                                ReplicationSettings.of(node.codecOf(Long.class), node.codecOf(Long.class))),
+                                ReplicationSettings.ofInMemory(node.codecOf(Long.class), node.codecOf(Long.class))),
                         "sum");
     }
 

@@ -48,7 +48,7 @@ final class BudgetTest {
 
     private static ReplicatedMap<Integer, byte[]> open(
             final SimulatedCluster cluster, final int node, final String name) {
-        final MapSettings<Integer, byte[]> settings = MapSettings.of(Integer.class, byte[].class);
+        final MapSettings<Integer, byte[]> settings = MapSettings.ofInMemory(Integer.class, byte[].class);
         return ReplicatedMap.open(cluster.totemic(node), name, cluster.seed() % 2 == 0 ? settings.durable() : settings);
     }
 
@@ -161,7 +161,7 @@ final class BudgetTest {
         final ReplicatedMap<Integer, byte[]> durable =
                 openOnAll(cluster, "durable").get(0);
         final ReplicatedMap<Integer, byte[]> inMemory = cluster.openOnEach(
-                        node -> ReplicatedMap.open(node, "memory", MapSettings.of(Integer.class, byte[].class)))
+                        node -> ReplicatedMap.open(node, "memory", MapSettings.ofInMemory(Integer.class, byte[].class)))
                 .on(1);
         cluster.await(inMemory.read(), A_WHILE);
         cluster.host(2).fillDisk();

@@ -60,10 +60,7 @@ final class CountedMemoryTest {
     }
 
     private ReplicatedMap<Integer, byte[]> open(final int node, final String name) {
-        return ReplicatedMap.open(
-                cluster.totemic(node),
-                name,
-                MapSettings.of(Integer.class, byte[].class).durable());
+        return ReplicatedMap.open(cluster.totemic(node), name, MapSettings.of(Integer.class, byte[].class));
     }
 
     private void write(final ReplicatedMap<Integer, byte[]> map, final int entries) {
@@ -128,7 +125,8 @@ final class CountedMemoryTest {
         services(1).resources().headroom(new Headroom(HEAP));
         final StateCopies copies = services(1).resources().headroom().copies;
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
-        final var map = ReplicatedMap.open(cluster.totemic(1), "it", MapSettings.of(Integer.class, byte[].class));
+        final var map =
+                ReplicatedMap.open(cluster.totemic(1), "it", MapSettings.ofInMemory(Integer.class, byte[].class));
         final Function<String, Answer.Entries> scan = cursor -> (Answer.Entries) cluster.await(
                         gateway.call(
                                 List.of(new Call.Scan(
@@ -182,7 +180,7 @@ final class CountedMemoryTest {
     void shouldKeepOnlyThePlaceOfASubscriberWithoutDemand(final SimulatedCluster given) {
         cluster = given.start().awaitOneRing();
         final Topic<String> own = ReplicatedTopic.open(
-                cluster.totemic(1), "it", TopicSettings.of(String.class).withMaxEvents(3));
+                cluster.totemic(1), "it", TopicSettings.ofInMemory(String.class).withMaxEvents(3));
         final Topic<String> topic =
                 cluster.seed() % 2 == 0 ? own : cluster.client(1).totemic().topic("it", String.class);
         final Consumer<String> publish = keys -> keys.chars()
@@ -209,8 +207,8 @@ final class CountedMemoryTest {
     @SimulatedTest(nodes = 1, seeds = 1)
     void shouldHardlyWriteWhileAnEntryWaitsAndLoseNoTimeAtAPlannedStop(final SimulatedCluster given) {
         cluster = given;
-        final ServicePerNode<ReplicatedMap<Integer, byte[]>> maps = cluster.openOnEach(node -> ReplicatedMap.open(
-                node, "it", MapSettings.of(Integer.class, byte[].class).durable()));
+        final ServicePerNode<ReplicatedMap<Integer, byte[]>> maps =
+                cluster.openOnEach(node -> ReplicatedMap.open(node, "it", MapSettings.of(Integer.class, byte[].class)));
         cluster.start().awaitOneRing();
         final Place written = cluster.await(maps.on(1).put(0, VALUE, Lifetime.ttl(Duration.ofHours(1))), A_WHILE);
         final Duration end = cluster.now().plusHours(1);

@@ -25,7 +25,7 @@ final class FewCopiesTest {
         return ReplicatedMap.open(
                 cluster.totemic(node),
                 "orders",
-                MapSettings.of(String.class, String.class).withTimeout(A_WHILE));
+                MapSettings.ofInMemory(String.class, String.class).withTimeout(A_WHILE));
     }
 
     /** Node 3 is restarted and does not open the map, and node 2 is cut off. Returns the maps of nodes 1 and 2. */

@@ -35,10 +35,8 @@ final class InventoryTest {
     private void start(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         final List<ReplicatedMap<String, String>> maps = IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> ReplicatedMap.open(
-                        cluster.totemic(node),
-                        "orders",
-                        MapSettings.of(String.class, String.class).durable()))
+                .mapToObj(node ->
+                        ReplicatedMap.open(cluster.totemic(node), "orders", MapSettings.of(String.class, String.class)))
                 .toList();
         cluster.await(maps.get(0).put("a", "b"), Duration.ofSeconds(10));
         cluster.runFor(SOON).crash(1, 2, 3).loseDisk(3).start();

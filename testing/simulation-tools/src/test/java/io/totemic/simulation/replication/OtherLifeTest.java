@@ -24,8 +24,7 @@ import java.util.SortedMap;
 final class OtherLifeTest {
     private static final Duration A_WHILE = Duration.ofSeconds(4);
     private static final Duration LIMIT = Duration.ofSeconds(40);
-    private static final MapSettings<String, String> DURABLE =
-            MapSettings.of(String.class, String.class).durable();
+    private static final MapSettings<String, String> DURABLE = MapSettings.of(String.class, String.class);
 
     private SimulatedCluster cluster;
     private ServicePerNode<ReplicatedMap<String, String>> maps;

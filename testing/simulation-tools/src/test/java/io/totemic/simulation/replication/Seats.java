@@ -20,8 +20,8 @@ final class Seats {
     private final ReplicatedService<SeatMachine.State, SeatMachine.Command, Boolean> service;
 
     Seats(final TotemicNode node) {
-        final var codecs =
-                ReplicationSettings.of(node.codecOf(SeatMachine.Command.class), node.codecOf(SeatMachine.State.class));
+        final var codecs = ReplicationSettings.ofInMemory(
+                node.codecOf(SeatMachine.Command.class), node.codecOf(SeatMachine.State.class));
         final var type = ReplicatedType.of(
                 GROUP, new SeatMachine(), codecs.durable(), node.codecOf(Boolean.class), Duration.ofSeconds(30));
         service = new ReplicatedService<>(node, type, () -> {});

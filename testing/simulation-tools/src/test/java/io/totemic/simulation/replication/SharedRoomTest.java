@@ -234,13 +234,13 @@ final class SharedRoomTest {
         cluster = given.start().awaitOneRing();
         final TotemicNode node = cluster.totemic(1);
         final var map = ReplicatedMap.open(
-                node, "it", MapSettings.of(Integer.class, String.class).withLimitBytes(1));
+                node, "it", MapSettings.ofInMemory(Integer.class, String.class).withLimitBytes(1));
         final WorkQueue<String> queue = ReplicatedQueue.open(node, "it", QueueSettings.of(String.class));
-        final Topic<String> topic = ReplicatedTopic.open(node, "it", TopicSettings.of(String.class));
+        final Topic<String> topic = ReplicatedTopic.open(node, "it", TopicSettings.ofInMemory(String.class));
 
         cluster.await(map.setLimitBytes(50_000), A_WHILE);
         cluster.await(queue.setLimitBytes(1), A_WHILE);
-        cluster.await(topic.setRetention(TopicSettings.of(String.class).withMaxBytes(1_000)), A_WHILE);
+        cluster.await(topic.setRetention(TopicSettings.ofInMemory(String.class).withMaxBytes(1_000)), A_WHILE);
 
         assertThat(refusalOf(map.put(0, VALUE))).isEmpty();
         assertThat(List.of(map.put(1, VALUE), queue.put(VALUE), topic.publish("", VALUE)))

@@ -34,8 +34,7 @@ final class SmallHeapTest {
     private static final int KEYS = 25;
     private static final int VALUE_BYTES = 16_000;
     private static final Duration A_WHILE = Duration.ofSeconds(30);
-    private static final MapSettings<Integer, byte[]> DURABLE =
-            MapSettings.of(Integer.class, byte[].class).durable();
+    private static final MapSettings<Integer, byte[]> DURABLE = MapSettings.of(Integer.class, byte[].class);
 
     private final Map<List<Integer>, Integer> confirmed =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));

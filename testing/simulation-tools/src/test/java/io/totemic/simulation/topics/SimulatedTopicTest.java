@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 final class SimulatedTopicTest {
     private static final Duration SOON = Duration.ofMillis(500);
     private static final Duration A_WHILE = Duration.ofSeconds(20);
-    private static final TopicSettings<String> IN_MEMORY = TopicSettings.of(String.class);
+    private static final TopicSettings<String> IN_MEMORY = TopicSettings.ofInMemory(String.class);
     private static final TopicSettings<String> DURABLE = IN_MEMORY.durable();
 
     private SimulatedCluster cluster;

@@ -30,7 +30,7 @@ record BallastCounter(int ballastBytes) implements StateMachine<Long, Long, Long
     }
 
     ReplicationSettings<Long, Long> settings() {
-        return ReplicationSettings.of(numbersWith(0), numbersWith(ballastBytes));
+        return ReplicationSettings.ofInMemory(numbersWith(0), numbersWith(ballastBytes));
     }
 
     private static PayloadCodec<Long> numbersWith(final int moreBytes) {

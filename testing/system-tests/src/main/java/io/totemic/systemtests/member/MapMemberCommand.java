@@ -61,7 +61,7 @@ public final class MapMemberCommand implements Callable<Integer> {
         NodeLogging.configure(config.logging(), System.err);
         final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "map");
         final Totemic totemic = Totemic.get(system);
-        final MapSettings<String, Long> plain = MapSettings.of(String.class, Long.class);
+        final MapSettings<String, Long> plain = MapSettings.ofInMemory(String.class, Long.class);
         final MapSettings<String, Long> settings = hasLeasedReads ? plain.withLeasedReads() : plain;
         map = ReplicatedMap.open(totemic, "counts", isDurable ? settings.durable(LOG_BYTES) : settings);
         totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();

@@ -55,7 +55,7 @@ final class HeavyLoad {
         large = ReplicatedMap.open(
                 totemic,
                 "large",
-                MapSettings.of(Integer.class, byte[].class)
+                MapSettings.ofInMemory(Integer.class, byte[].class)
                         .withLimitBytes(2L * LARGE_MAP_BYTES)
                         .withTimeout(Duration.ofMinutes(2)));
         return (long) large.read().toCompletableFuture().join().size() * BYTES;

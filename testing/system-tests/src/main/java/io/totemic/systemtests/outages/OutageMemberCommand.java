@@ -43,8 +43,8 @@ public final class OutageMemberCommand implements Callable<Integer> {
         final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "outages");
         final Totemic totemic = Totemic.get(system);
         totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
-        final ReplicatedMap<String, byte[]> map = ReplicatedMap.open(
-                totemic, "written", MapSettings.of(String.class, byte[].class).durable());
+        final ReplicatedMap<String, byte[]> map =
+                ReplicatedMap.open(totemic, "written", MapSettings.of(String.class, byte[].class));
         final LockHolder holder = new LockHolder(Locks.open(totemic, "contested"));
         system.systemActorOf(
                 ClusterSingleton.create(totemic, "of-" + nodeId, OutageMemberCommand::singleton),

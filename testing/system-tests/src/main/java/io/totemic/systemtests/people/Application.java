@@ -47,9 +47,7 @@ public final class Application {
         totemic = Totemic.get(ActorSystem.create(Behaviors.empty(), "application", config()));
         await(totemic.start());
         map = ReplicatedMap.open(
-                totemic,
-                "settings",
-                MapSettings.of(String.class, String.class).durable().withPatience(TIMEOUT));
+                totemic, "settings", MapSettings.of(String.class, String.class).withPatience(TIMEOUT));
         locks = Locks.open(totemic, "jobs");
     }
 

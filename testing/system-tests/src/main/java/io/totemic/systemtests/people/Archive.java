@@ -66,7 +66,6 @@ public final class Archive {
                         totemic,
                         "files",
                         MapSettings.of(Integer.class, byte[].class)
-                                .durable()
                                 .withLimitBytes(1 << 30)
                                 .withTimeout(Duration.ofMinutes(3))),
                 Integer.parseInt(arguments[1]));

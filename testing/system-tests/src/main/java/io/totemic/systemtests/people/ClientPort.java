@@ -23,9 +23,7 @@ final class ClientPort {
     static String open(final Totemic totemic, final int port) {
         ReplicatedQueue.open(totemic, MailClient.QUEUE, QueueSettings.of(String.class));
         ReplicatedTopic.open(
-                totemic,
-                MailClient.TOPIC,
-                TopicSettings.of(String.class).withMaxEvents(1_000_000).durable());
+                totemic, MailClient.TOPIC, TopicSettings.of(String.class).withMaxEvents(1_000_000));
         ManagementServer.serve(
                 totemic,
                 new ManagementSettings("127.0.0.1", port, VIEW_TIMEOUT)

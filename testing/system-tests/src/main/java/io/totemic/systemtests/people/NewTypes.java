@@ -29,8 +29,7 @@ final class NewTypes {
     /** Each job is published as an event. */
     NewTypes(final Totemic totemic) {
         this.totemic = totemic;
-        final Topic<String> topic = ReplicatedTopic.open(
-                totemic, "done", TopicSettings.of(String.class).durable());
+        final Topic<String> topic = ReplicatedTopic.open(totemic, "done", TopicSettings.of(String.class));
         topic.subscribe(From.oldest(), "", (place, key, value) -> heard.add(value));
         queue = ReplicatedQueue.open(totemic, "jobs", QueueSettings.of(String.class));
         queue.consumeAsync(1, job -> topic.publish("", job.value()));

@@ -110,7 +110,7 @@ final class StatePageTest {
             final ReplicatedMap<String, String> payments = ReplicatedMap.open(
                     node.totemic(),
                     "payments",
-                    MapSettings.of(String.class, String.class).withLimitBytes(14L << 20));
+                    MapSettings.ofInMemory(String.class, String.class).withLimitBytes(14L << 20));
             node.map("sessions-of-customers-who-have-logged-in", String.class, Long.class)
                     .asMap()
                     .put("a", 1L);
