@@ -12,7 +12,7 @@ public class Tickets {
                 .peers("127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403")
                 .self("127.0.0.1:540" + args[0])
                 .keyFile(Path.of("authkey"))
-                .stateDirectory(Path.of("state", args[0]))
+                .stateDirectory(Path.of(System.getProperty("user.home"), "totemic-tutorial", "tickets-" + args[0]))
                 .start();
         ConcurrentMap<String, Long> counters = node.map("counters", String.class, Long.class).asMap();
         FencedLock printer = node.lock("printer");

@@ -2,6 +2,7 @@ totemic:
   name: shop
   peers: ["127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403"]
   key-file: authkey
+  state-directory: ${user.home}/totemic-tutorial/shop-${totemic.node-id}
   repeated-jobs.retry-for: 6h
 
 server:

@@ -14,6 +14,7 @@ import io.totemic.client.NamePrefix;
 import io.totemic.log.NodeLoggers;
 import io.totemic.node.HostName;
 import io.totemic.node.Libraries;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
@@ -38,9 +39,10 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.slf4j.Logger;
 
 /**
- * The settings of an {@link EmbeddedNode}. It needs {@link #peers} or {@link #dns}, and a key or {@link #unencrypted}.
- * Whatever is not set here comes from {@code application.conf} and system properties, if there are any. A node that is
- * silent for 900 ms is excluded, unless {@code totemic.cluster.totemic.silence} says otherwise.
+ * The settings of an {@link EmbeddedNode}. It needs {@link #peers} or {@link #dns}, a key or {@link #unencrypted}, and
+ * a {@link #stateDirectory}. Whatever is not set here comes from {@code application.conf} and system properties, if
+ * there are any. A node that is silent for 900 ms is excluded, unless {@code totemic.cluster.totemic.silence} says
+ * otherwise.
  */
 public final class NodeBuilder {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
@@ -122,7 +124,7 @@ public final class NodeBuilder {
         return set(TOTEM + "interface.mcastport", port);
     }
 
-    /** Where the node stores its state; by default below {@code totemic-state} in the working directory. */
+    /** Where the node stores its state. The folder must outlive restarts and deploys, so give an absolute path. */
     public NodeBuilder stateDirectory(final Path directory) {
         return set("totemic.cluster.system.state_dir", directory.toString());
     }
@@ -189,8 +191,8 @@ public final class NodeBuilder {
      * Starts the node. Returns when its port is open, without waiting for the others; with {@link #dns}, when enough
      * nodes are listed. Throws what {@link Totemic#start()} fails with.
      *
-     * @throws IllegalStateException if nodes or key are missing, if there is a key although encryption is turned off,
-     *     if the versions of the libraries do not fit, or if the thread is interrupted
+     * @throws IllegalStateException if nodes, key or state directory are missing, if there is a key although encryption
+     *     is turned off, if the versions of the libraries do not fit, or if the thread is interrupted
      */
     public EmbeddedNode start() {
         return start(springsApplication == null ? ApplicationConfig.load() : springsApplication, () -> {});
@@ -204,7 +206,7 @@ public final class NodeBuilder {
         final Path directory;
         try (DatagramSocket free = new DatagramSocket(0)) {
             // Readable only by its owner, and so is a temporary file.
-            directory = Files.createTempDirectory("totemic-");
+            directory = Files.createTempDirectory(StateDirectory.TEMPORARY);
             builder.port(free.getLocalPort())
                     .stateDirectory(directory)
                     .keyFile(Files.write(Files.createTempFile(directory, "key", ""), key));

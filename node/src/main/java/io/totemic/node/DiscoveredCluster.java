@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,7 @@ final class DiscoveredCluster implements DiscoveredNode {
      * @param running the settings of the node when it is started
      * @throws com.typesafe.config.ConfigException if a key is missing or invalid, with its origin
      * @throws io.totemic.config.ConfigException with all errors in the settings of the cluster
+     * @throws io.totemic.storage.NoStateDirectoryException if no state directory is set
      */
     DiscoveredCluster(
             final Config system,
@@ -76,7 +78,9 @@ final class DiscoveredCluster implements DiscoveredNode {
         }
         // Mistakes show now, and not only when DNS has listed the nodes.
         final NodeId any = NodeId.of(1);
-        settings(any, new TreeMap<>(Map.of(any, new ListedNode("127.0.0.1", 1))), true);
+        final ClusterConfig config = settings(any, new TreeMap<>(Map.of(any, new ListedNode("127.0.0.1", 1))), true)
+                .cluster();
+        final var unused = StateDirectory.ofAllNodes(config.system().stateDir());
     }
 
     private TotemicSettings settings(
@@ -123,7 +127,12 @@ final class DiscoveredCluster implements DiscoveredNode {
     public boolean knowsCluster(final NodeId self) {
         final ClusterConfig config = settings(self, new TreeMap<>(Map.of(self, new ListedNode("127.0.0.1", 1))), true)
                 .cluster();
-        final RosterFile.Found found = new RosterFile(StateFiles.in(StateDirectory.of(config, self)), self).read();
+        final Optional<Path> directory = StateDirectory.find(config, self);
+        if (directory.isEmpty()) {
+            // The start refuses this node, whereas a failure here would be tried again for ever.
+            return false;
+        }
+        final RosterFile.Found found = new RosterFile(StateFiles.in(directory.get()), self).read();
         // The roster of a trial run must not stand in for the nodes that a first start waits for.
         stored = found.record()
                 .map(RosterRecord::agreed)

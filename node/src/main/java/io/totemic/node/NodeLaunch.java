@@ -31,6 +31,7 @@ import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.RingLoop;
 import io.totemic.totem.loop.RingLoopDispatcher;
 import java.io.File;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -62,6 +63,7 @@ record NodeLaunch(
     void open(final TotemicSettings totemic, final Instrumentation instrumentation, final Executor blocking) {
         final ClusterConfig config = totemic.cluster();
         final NodeId self = totemic.self();
+        final Path stateDirectory = StateDirectory.of(config, self);
         TotemSettingsLog.log(config.totem());
         JvmFlags.adviseOnCounters();
         ThreadShortage.startTimer();
@@ -76,9 +78,7 @@ record NodeLaunch(
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
         final FileKeyStore keyStore = new FileKeyStore(
-                StateDirectory.of(config, self),
-                config.protection().key(),
-                WriteExecutors.of(blocking, terminated::isDone));
+                stateDirectory, config.protection().key(), WriteExecutors.of(blocking, terminated::isDone));
         final NodeSettings settings = protect(
                 NodeSettings.of(config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
                         .with(totemic.groups())
@@ -93,7 +93,7 @@ record NodeLaunch(
         final Props onLoop = OwnProps.on(RingLoopDispatcher.PATH);
         loop.execute(() -> loop.idle(config.transport().idleStrategy()));
         watchHost(transport);
-        watchDisk(StateDirectory.of(config, self).toFile(), blocking);
+        watchDisk(stateDirectory.toFile(), blocking);
         final NodeRuntime runtime = new NodeRuntime(
                 loop,
                 transport,

@@ -24,6 +24,7 @@ import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
+import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.util.List;
@@ -137,7 +138,7 @@ public final class NodeStarter implements NodeLifecycle {
                 return discover(dns.get(), new DiscoveredCluster(config, node, this::startDiscovered, () -> running));
             }
             return start(TotemicSettings.of(config), config.getConfig("totemic.cluster"));
-        } catch (final ConfigException | io.totemic.config.ConfigException e) {
+        } catch (final ConfigException | io.totemic.config.ConfigException | NoStateDirectoryException e) {
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -61,9 +61,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public Disk.File open(final String name) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            Files.createDirectories(directory);
-        }
+        PrivateFiles.createDirectories(directory);
         return new OpenFile(
                 PrivateFiles.open(
                         directory.resolve(name),

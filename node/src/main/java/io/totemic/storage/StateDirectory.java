@@ -6,6 +6,8 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
+import io.totemic.files.PrivateFiles;
+import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
@@ -20,21 +22,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /** The directory for the persistent state of a node, which one process at a time has open for that node. */
 @InternalApi
 public final class StateDirectory implements AutoCloseable {
-    /** 1 January 2026. The ring ids of a new cluster start from the time that has elapsed since then. */
+    private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
+
     /** Where the packages have a daemon store its state. */
     public static final String OF_PACKAGE = "/var/lib/totemic";
 
+    /** Begins the name of a folder whose state is not meant to last, such as that of a test. */
+    public static final String TEMPORARY = "totemic-temporary-";
+
+    /** 1 January 2026. The ring ids of a new cluster start from the time that has elapsed since then. */
     private static final long FIRST_DAY_MS = 1_767_225_600_000L;
 
-    private static final Path DEFAULT_PARENT = Path.of("totemic-state");
+    private static final Set<String> FLEETING_FILE_SYSTEMS = Set.of("tmpfs", "ramfs", "overlay");
 
     /** The previous process may be about to end. */
     private static final int LOCK_ATTEMPTS = 40;
@@ -53,7 +62,11 @@ public final class StateDirectory implements AutoCloseable {
             throws IOException {
         this.own = own;
         this.lock = lock;
+        FormerDefault.HERE.refuseToLeaveBehind(own, config.totem().clusterName());
         refuseToSplitOff(config);
+        warnIfFleeting();
+        // The names of its files are those of the maps.
+        PrivateFiles.closeToOthers(own.replicas());
         for (final NodeFolder other : neighbours(config)) {
             if (Files.exists(other.offer())) {
                 take(other);
@@ -88,7 +101,7 @@ public final class StateDirectory implements AutoCloseable {
     public static StateDirectory open(final ClusterConfig config, final NodeId self, final Executor blocking) {
         final NodeFolder own = new NodeFolder(of(config, self).toAbsolutePath(), self);
         try {
-            Files.createDirectories(own.directory());
+            PrivateFiles.createDirectories(own.directory());
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "state directory " + own.directory() + " cannot be created: " + e.getMessage(), e);
@@ -143,10 +156,26 @@ public final class StateDirectory implements AutoCloseable {
         }
     }
 
+    private void warnIfFleeting() {
+        try {
+            final String type = Files.getFileStore(own.directory()).type();
+            if (FLEETING_FILE_SYSTEMS.contains(type)
+                    && !own.directory().toString().contains(TEMPORARY)) {
+                MAIN.warn(
+                        "The state directory {} is on {}, so its data ends with this container or with the next boot."
+                                + " Put it on a disk or a volume",
+                        own.directory(),
+                        type);
+            }
+        } catch (final IOException unknown) {
+            MAIN.debug("The file system of {} is not known: {}", own.directory(), unknown.toString());
+        }
+    }
+
     /** What this host has stored under other ids, as it does if ids come from addresses that change. */
     private List<NodeFolder> neighbours(final ClusterConfig config) throws IOException {
         final List<NodeFolder> all = new ArrayList<>(NodeFolder.allIn(own.directory()));
-        if (DEFAULT_PARENT.equals(of(config, own.node()).getParent())) {
+        if (FormerDefault.HERE.parent().equals(of(config, own.node()).getParent())) {
             for (final Path sibling : NodeFolder.list(own.directory().getParent())) {
                 NodeFolder.allIn(sibling).stream()
                         .filter(other -> config.nodeList().find(other.node()).isEmpty())
@@ -164,7 +193,7 @@ public final class StateDirectory implements AutoCloseable {
 
     /** A state that this node has itself stays where it is. */
     private void take(final NodeFolder other) throws IOException {
-        Files.createDirectories(own.replicas());
+        PrivateFiles.createDirectories(own.replicas());
         for (final Path file : other.stateFiles()) {
             if (Files.notExists(own.replicas().resolve(file.getFileName()))) {
                 Files.move(file, own.replicas().resolve(file.getFileName()));
@@ -191,16 +220,32 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /**
-     * {@code system.state_dir} if it is set; else {@code $STATE_DIRECTORY}, which systemd sets for a service; else
-     * {@code totemic-state/<node id>} below the working directory.
+     * {@code system.state_dir} if it is set; else {@code $STATE_DIRECTORY}, which systemd sets for a service; else the
+     * former default, if this node has data there. Blocks.
      */
-    public static Path of(final ClusterConfig config, final NodeId self) {
-        return chosen(config.system().stateDir()).orElse(DEFAULT_PARENT.resolve(self.toString()));
+    public static Optional<Path> find(final ClusterConfig config, final NodeId self) {
+        return chosen(config.system().stateDir()).or(() -> FormerDefault.HERE.of(self));
     }
 
-    /** The same for this {@code system.state_dir} without a node id: by default, the parent of their directories. */
+    /**
+     * The same for a node that must have one.
+     *
+     * @throws NoStateDirectoryException if there is none
+     */
+    public static Path of(final ClusterConfig config, final NodeId self) {
+        return find(config, self).orElseThrow(NoStateDirectoryException::new);
+    }
+
+    /**
+     * The same for this {@code system.state_dir} without a node id. For the former default, that is the parent of the
+     * directories of all nodes.
+     *
+     * @throws NoStateDirectoryException if no node has one
+     */
     public static Path ofAllNodes(final String configured) {
-        return chosen(configured).orElse(DEFAULT_PARENT);
+        return chosen(configured)
+                .or(() -> Optional.of(FormerDefault.HERE.parent()).filter(Files::isDirectory))
+                .orElseThrow(NoStateDirectoryException::new);
     }
 
     private static Optional<Path> chosen(final String configured) {

@@ -40,6 +40,28 @@ public final class PrivateFiles {
         return Files.createDirectory(directory, mode(directory, "rwx------"));
     }
 
+    /** The same with its parents, which get the usual mode. A directory that exists stays as it is. */
+    public static void createDirectories(final Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            final Path parent = directory.toAbsolutePath().getParent();
+            if (parent != null && !Files.isDirectory(parent)) {
+                Files.createDirectories(parent);
+            }
+            Files.createDirectories(directory, mode(directory, "rwx------"));
+        }
+    }
+
+    /** Keeps other users out of a directory, if it exists and belongs to this user. */
+    public static void closeToOthers(final Path directory) {
+        if (hasModes(directory)) {
+            try {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+            } catch (final IOException absentOrForeign) {
+                // The mode is then up to its owner, and some volumes have no modes that can be changed.
+            }
+        }
+    }
+
     private static FileAttribute<?>[] mode(final Path path, final String mode) {
         return hasModes(path)
                 ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode))}

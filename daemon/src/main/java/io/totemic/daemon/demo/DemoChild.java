@@ -76,8 +76,10 @@ final class DemoChild {
                         plan.http(node).address())))
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-        // With this variable, the ring ids of all nodes would be stored in one directory.
-        builder.environment().remove("STATE_DIRECTORY");
+        builder.environment()
+                .put(
+                        "STATE_DIRECTORY",
+                        directory.toAbsolutePath().resolve("state-" + node).toString());
         startedNs = System.nanoTime();
         process = builder.start();
         commands = process.outputWriter(StandardCharsets.US_ASCII);

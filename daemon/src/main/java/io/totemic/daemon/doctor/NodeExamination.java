@@ -217,9 +217,7 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
 
     private void examineState(final ClusterConfig config, final NodeId self) {
         // Before the package is installed, nothing sets the variable.
-        final Path directory = config.system().stateDir().isEmpty() && System.getenv("STATE_DIRECTORY") == null
-                ? Path.of("/var/lib/totemic")
-                : StateDirectory.of(config, self);
+        final Path directory = StateDirectory.find(config, self).orElse(Path.of(StateDirectory.OF_PACKAGE));
         if (Files.isRegularFile(directory)) {
             diagnosis.obstacle("state", directory + " is not a directory", "move it away, or change system.state_dir");
             return;

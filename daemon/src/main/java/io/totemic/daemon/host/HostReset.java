@@ -5,6 +5,7 @@
 package io.totemic.daemon.host;
 
 import io.totemic.config.WrittenKeys;
+import io.totemic.files.PrivateFiles;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
@@ -65,7 +66,7 @@ public record HostReset(Path corosync, NodeFolder own) {
      */
     public void follow(final String uuid) throws IOException {
         Files.createDirectories(corosync);
-        Files.createDirectories(own.directory());
+        PrivateFiles.createDirectories(own.directory());
         final Optional<StateLock> lock = StateLock.tryAcquire(own.directory(), own.node());
         if (lock.isEmpty()) {
             return;

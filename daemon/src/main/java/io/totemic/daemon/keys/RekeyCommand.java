@@ -10,6 +10,7 @@ import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -85,7 +86,7 @@ public final class RekeyCommand implements Callable<Integer> {
         } catch (final StartFailure failure) {
             specification.commandLine().getErr().println(failure.getMessage());
             return failure.exitStatus();
-        } catch (final ConfigException | IOException refused) {
+        } catch (final ConfigException | IOException | NoStateDirectoryException refused) {
             specification.commandLine().getErr().println(refused.getMessage());
             return ExitStatus.CONFIGURATION;
         }

@@ -12,6 +12,7 @@ import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.StateDirectory;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
@@ -41,6 +42,11 @@ record NodeCheck(Path configFile, Long nodeId, AccessSettings access) {
             // Any other user may be checking a file that root will start.
             if (TrustedPath.isRoot()) {
                 WrittenPaths.check(config);
+            }
+            if (StateDirectory.find(config, self).isEmpty()) {
+                // Not a mistake of the file, which may be meant for the package.
+                out.println(configFile + ": system.state_dir is not set. The package uses " + StateDirectory.OF_PACKAGE
+                        + "; without it, a start needs that key or STATE_DIRECTORY");
             }
             local.mixUps(self).forEach(out::println);
             out.println(configFile + ": can be started as node " + self + " of "

@@ -33,8 +33,10 @@ import io.totemic.management.access.UnusableFileException;
 import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
+import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -225,7 +227,11 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
     }
 
     private void checkPaths(final ClusterConfig config, final NodeId self) throws StartFailure {
-        trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
+        try {
+            trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
+        } catch (final NoStateDirectoryException | UncheckedIOException refused) {
+            throw new StartFailure(ExitStatus.STATE_DIRECTORY, refused.getMessage());
+        }
         final String configured = config.system().stateDir();
         Optional.ofNullable(System.getenv("STATE_DIRECTORY"))
                 .filter(given -> !configured.isEmpty()

@@ -6,6 +6,7 @@ package io.totemic.daemon.recorder;
 
 import io.totemic.NodeProbe;
 import io.totemic.async.DaemonThreads;
+import io.totemic.files.PrivateFiles;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.membership.core.StateName;
@@ -18,7 +19,6 @@ import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
@@ -220,7 +220,7 @@ public final class FlightRecorder implements NodeProbe, AutoCloseable {
             throws IOException {
         for (boolean isFirst = true; ; isFirst = false) {
             try {
-                Files.createDirectories(directory);
+                PrivateFiles.createDirectories(directory);
                 KeptLives.makeSpace(directory, RecorderFile.PREFIX + node + "_");
                 return RecorderFile.create(directory, node, began, clusterName);
             } catch (final IOException failure) {

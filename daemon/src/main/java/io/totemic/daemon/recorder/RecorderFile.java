@@ -64,7 +64,7 @@ final class RecorderFile implements AutoCloseable {
      */
     static RecorderFile create(final Path directory, final NodeId node, final Instant began, final String clusterName)
             throws IOException {
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
         if (Files.getFileStore(directory).getUsableSpace() < EVENTS_BYTES + FRAMES_BYTES + SPARED_BYTES) {
             throw new IOException("its file system is full");
         }

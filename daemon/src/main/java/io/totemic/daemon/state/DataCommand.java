@@ -192,8 +192,9 @@ public final class DataCommand {
             @Option(names = "--node-id", paramLabel = "N", description = "Only for this node.") final Long nodeId) {
         return run(() -> {
             if (directory.endsWith("totemic-state")) {
-                throw new IOException("by default a node reads " + directory + "/<node id>: name that. If its state"
-                        + " directory is set to this very folder, write " + directory + "/.");
+                throw new IOException(
+                        "without a state directory, a node reads " + directory + "/<node id>: name that. If its state"
+                                + " directory is set to this very folder, write " + directory + "/.");
             }
             final Backup backup;
             try (Progress progress = progress("Restored");

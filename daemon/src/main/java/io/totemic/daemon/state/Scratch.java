@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -47,7 +48,7 @@ final class Scratch implements AutoCloseable {
         for (Path each = directory; each != null && Files.notExists(each); each = each.getParent()) {
             directories.addLast(each);
         }
-        Files.createDirectories(directory);
+        PrivateFiles.createDirectories(directory);
     }
 
     /** Runs the step that puts the work in its place, unless a signal has come. A later signal waits for it. */

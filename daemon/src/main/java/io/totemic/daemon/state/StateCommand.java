@@ -8,6 +8,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.state.StateInspection.ConfigFile;
+import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
@@ -99,6 +100,9 @@ public final class StateCommand implements Callable<Integer> {
                 case "set-aside" -> setAside(theOnly(folders), new TextLines(commandLine.getOut()));
                 default -> inspect(folders, config, new TextLines(commandLine.getOut()));
             };
+        } catch (final NoStateDirectoryException unknown) {
+            new TextLines(commandLine.getErr()).println("totemic state: name the state directory of the node");
+            return ExitStatus.STATE_DIRECTORY;
         } catch (final IOException | UncheckedIOException | ConfigException failure) {
             final String message =
                     "totemic state: " + (failure instanceof FileSystemException ? failure : failure.getMessage());
@@ -127,7 +131,7 @@ public final class StateCommand implements Callable<Integer> {
                 .normalize();
         final List<NodeFolder> folders = new ArrayList<>(NodeFolder.allIn(root));
         for (final Path below : NodeFolder.list(root)) {
-            // By default each node has a folder that is named by its id.
+            // Nodes that share a host often have folders that are named by their ids.
             if (below.getFileName().toString().matches("\\d+")) {
                 folders.addAll(NodeFolder.allIn(below));
             }

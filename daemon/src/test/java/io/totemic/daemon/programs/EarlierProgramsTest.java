@@ -74,6 +74,7 @@ final class EarlierProgramsTest {
         Files.writeString(directory.resolve("application.conf"), """
                 totemic.cluster {
                   totem { cluster_name = hello, secauth = off, interface { mcastport = %d } }
+                  system { state_dir = "state-"${totemic.node-id} }
                   nodelist { node = [
                     { nodeid = 1, ring0_addr = "127.0.0.1" }
                     { nodeid = 2, ring0_addr = "127.0.0.2" }

@@ -28,7 +28,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param keyFile File with the key of the cluster: 128 to 4096 random bytes, readable only by its owner.
  * @param unencrypted Whether to run without a key. Whoever can send to a node then controls the cluster.
  * @param udpPort UDP port of all nodes; 5405 by default.
- * @param stateDirectory Where the node stores its state; by default below totemic-state in the working directory.
+ * @param stateDirectory Where the node stores its state: a folder that outlives restarts and deploys. A node needs it.
  * @param http The page and the routes for operators.
  * @param cluster Further keys of corosync.conf, such as totem.token.
  * @param settings Further keys of Totemic's reference.conf, such as replicas.hand-over.

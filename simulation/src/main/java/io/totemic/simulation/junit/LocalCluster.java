@@ -15,6 +15,7 @@ import io.totemic.gateway.Gateway;
 import io.totemic.node.Loopback;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +81,7 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
 
     @Override
     public synchronized void beforeEach(final ExtensionContext context) throws IOException {
-        directory = Files.createTempDirectory("totemic-test-");
+        directory = Files.createTempDirectory(StateDirectory.TEMPORARY);
         ports = Loopback.freePorts(size);
         hasOwnAddresses = Loopback.hasAddressesFor(size);
         IntStream.rangeClosed(1, size).forEach(this::start);

@@ -139,7 +139,7 @@ final class KillsScenario extends Scenario {
         final Instant killed = Instant.now();
         ring.kill(VICTIM);
         inStart += isOnRing ? 0 : 1;
-        final StoredPromises now = StoredPromises.read(stateDirectory(VICTIM), VICTIM);
+        final StoredPromises now = StoredPromises.read(ring.stateDirectory(VICTIM), VICTIM);
         if (!now.includes(promised)) {
             forgotten++;
             report().claim(false, "kill %d: had stored %s, now has %s", kill, promised, now);
@@ -164,12 +164,8 @@ final class KillsScenario extends Scenario {
         });
     }
 
-    private Path stateDirectory(final int node) {
-        return ring.directory().resolve("totemic-state").resolve(String.valueOf(node));
-    }
-
     private void readRecord(final int kill, final Instant killed, final boolean isOnRing) throws IOException {
-        final List<Path> files = Recording.filesIn(stateDirectory(VICTIM));
+        final List<Path> files = Recording.filesIn(ring.stateDirectory(VICTIM));
         final Path last = files.isEmpty() ? null : files.get(files.size() - 1);
         if (last == null || !readFiles.add(last.toString())) {
             report().claim(!isOnRing, "kill %d: the life ended before its record began", kill);
@@ -207,7 +203,7 @@ final class KillsScenario extends Scenario {
         final TreeMap<String, String> texts = new TreeMap<>();
         texts.put("node " + VICTIM, String.join("\n", victimLives) + "\n");
         for (final int node : WRITERS) {
-            for (final Path file : Recording.filesIn(stateDirectory(node))) {
+            for (final Path file : Recording.filesIn(ring.stateDirectory(node))) {
                 texts.put("node " + node, String.join("\n", Recording.read(file).trace()) + "\n");
             }
         }

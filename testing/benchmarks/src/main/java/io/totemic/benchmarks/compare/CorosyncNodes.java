@@ -135,6 +135,8 @@ public final class CorosyncNodes extends Cluster {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.addAll(
                 List.of("sh", directory().resolve(SCRIPT).toString(), own(node).toString(), client.toString()));
+        // Corosync's own default, for which the script gives each node an empty folder.
+        command.addAll(List.of("env", "STATE_DIRECTORY=/var/lib/corosync"));
         command.addAll(daemon);
         return add(new NodeProcess(node, command, directory(), log(node)));
     }

@@ -71,7 +71,18 @@ public abstract class Cluster implements AutoCloseable {
 
     /** Starts the process of a node. */
     protected final NodeProcess start(final int node, final List<String> command) {
-        return add(new NodeProcess(node, command, directory));
+        return add(new NodeProcess(node, withState(node, command), directory));
+    }
+
+    /** Where a node stores its state, unless its configuration names a directory. */
+    public final Path stateDirectory(final int node) {
+        return directory.resolve("state-of-node-" + node);
+    }
+
+    /** The command, with the environment that tells it the state directory of this node. */
+    public final List<String> withState(final int node, final List<String> command) {
+        return Stream.concat(Stream.of("env", "STATE_DIRECTORY=" + stateDirectory(node)), command.stream())
+                .toList();
     }
 
     /** Takes over the process of a node. */

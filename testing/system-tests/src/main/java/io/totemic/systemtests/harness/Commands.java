@@ -73,7 +73,7 @@ public final class Commands {
         try {
             final ProcessBuilder builder =
                     new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
-            // As for nodes: their states are in their working directories.
+            // That of the caller is not the state directory of a node.
             builder.environment().remove("STATE_DIRECTORY");
             final Process process = builder.start();
             process.getOutputStream().close();

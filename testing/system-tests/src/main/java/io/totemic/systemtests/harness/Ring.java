@@ -104,7 +104,7 @@ public class Ring extends Cluster {
     public final Commands.Output tool(final int node, final String... arguments) throws InterruptedException {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.addAll(Commands.totemic(arguments));
-        return Commands.run(command, directory());
+        return Commands.run(withState(node, command), directory());
     }
 
     /** Starts {@code totemic node}. */

@@ -55,7 +55,7 @@ public final class RingKeys {
     public Commands.Output rekey(final int node, final String step) throws InterruptedException {
         final List<String> command = new ArrayList<>(Commands.totemic("rekey", step));
         command.addAll(ring.arguments(node));
-        return Commands.run(command, ring.directory());
+        return Commands.run(ring.withState(node, command), ring.directory());
     }
 
     /** The key file of a node. */
