@@ -58,7 +58,10 @@ public interface Quorum {
      */
     CompletionStage<VoteChange> setVotes(NodeId node, int votes);
 
-    /** Stops waiting for all nodes ({@code wait_for_all}), until quorum is lost again. */
+    /**
+     * Stops waiting for all nodes ({@code wait_for_all}), until quorum is lost again. It also lets a new cluster that
+     * has quorum grant its first lock although nodes are absent. Call it for that only if those nodes have never run.
+     */
     CompletionStage<VoteChange> cancelWaitForAll();
 
     /**

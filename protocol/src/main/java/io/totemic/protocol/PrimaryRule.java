@@ -16,9 +16,11 @@ import java.util.TreeMap;
  * @param votes votes of each node of the roster
  * @param tieBreaker decides between exact halves
  * @param trust what the verdict of votequorum is worth
+ * @param awaited the nodes that a cluster without an identity has yet to meet. They may be running a cluster of their
+ *     own, of which these nodes are meant to become a part
  */
 @InternalApi
-public record PrimaryRule(SortedMap<NodeId, Integer> votes, TieBreaker tieBreaker, Trust trust) {
+public record PrimaryRule(SortedMap<NodeId, Integer> votes, TieBreaker tieBreaker, Trust trust, NodeSet awaited) {
     /** Each quorate ring is primary. */
     public static final PrimaryRule QUORATE = new PrimaryRule(new TreeMap<>(), TieBreaker.NONE, Trust.VERDICT);
 
@@ -39,9 +41,27 @@ public record PrimaryRule(SortedMap<NodeId, Integer> votes, TieBreaker tieBreake
         NOTHING
     }
 
+    /** The rule of a cluster that awaits no node. */
+    public PrimaryRule(final SortedMap<NodeId, Integer> votes, final TieBreaker tieBreaker, final Trust trust) {
+        this(votes, tieBreaker, trust, NodeSet.EMPTY);
+    }
+
+    /** Why a quorate ring that is not primary grants nothing, and the remedy. */
+    public String refusal() {
+        if (awaited.isEmpty()) {
+            return NOT_PRIMARY;
+        }
+        return "the cluster is new, and grants its first lock when all its nodes have met: "
+                + (awaited.size() == 1 ? "node " + awaited + " has" : "nodes " + awaited + " have")
+                + " not joined yet. Start all nodes with the same nodelist. If no absent node has ever run, you can"
+                + " instead run corosync-cmapctl -s quorum.cancel_wait_for_all u8 1"
+                + " (in Java: quorum().cancelWaitForAll())";
+    }
+
     /** Whether a ring of these nodes is primary. */
     public boolean isPrimary(final NodeSet nodes, final QuorumVerdict verdict) {
         return verdict.isQuorate()
+                && awaited.isSubsetOf(nodes)
                 && switch (trust) {
                     case VERDICT -> true;
                     case COUNTED_VOTES -> 2L * verdict.totalVotes() > verdict.expectedVotes() || isMajority(nodes);

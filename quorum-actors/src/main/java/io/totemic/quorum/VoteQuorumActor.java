@@ -370,7 +370,10 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             tell(new VoteQuorum.VerdictChanged(status, remaining));
         } else {
             hasLease = false;
-            if (status.verdict().isQuorate() && !isPrimary && (wasPrimary || !wasQuorate)) {
+            if (status.verdict().isQuorate()
+                    && !isPrimary
+                    && (wasPrimary || !wasQuorate)
+                    && core.awaited().isEmpty()) {
                 warnNotPrimary(status);
             }
             wasPrimary = isPrimary;

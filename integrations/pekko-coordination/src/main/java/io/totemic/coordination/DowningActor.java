@@ -9,6 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.coordination.core.Outsiders;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeServices;
@@ -121,8 +122,12 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
                 .onMessage(EventReceived.class, m -> onEvent(m.event))
                 .onMessage(VerdictReceived.class, m -> {
                     hasStarted = true;
-                    votesNeeded = m.verdict.verdict().quorum();
-                    isQuorate = NodeServices.of(node).primaryRule().isPrimary(m.verdict.members(), m.verdict.verdict());
+                    final PrimaryRule rule = NodeServices.of(node).primaryRule();
+                    // The first members of a new cluster must not leave while they wait for the last one.
+                    votesNeeded = rule.awaited().isEmpty()
+                            ? m.verdict.verdict().quorum()
+                            : rule.votes().size();
+                    isQuorate = rule.isPrimary(m.verdict.members(), m.verdict.verdict());
                     core.onQuorum(isQuorate, votesNeeded, System.nanoTime());
                     return this;
                 })

@@ -74,6 +74,19 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
             return hasData() && file.hasMostOfItsNodes(file.nodes().minus(ring).plus(nodes()));
         }
 
+        /**
+         * Whether these members look like nodes that were added to the other cluster, which may still run outside this
+         * ring. If they took its identity, they would be primary beside it.
+         */
+        boolean isAddedTo(final Party other, final NodeSet ring) {
+            final Roster earlier = other.latest().agreed();
+            return !identity().cluster().isKnown()
+                    && other.identity().cluster().isKnown()
+                    && other.mayPrevail()
+                    && earlier.nodes().isSubsetOf(latest().agreed().nodes())
+                    && !earlier.isMajority(ring);
+        }
+
         boolean hasPresentName() {
             return members.stream()
                     .anyMatch(member -> !member.record().identity().isRenamed());
@@ -91,8 +104,10 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
      *
      * @param proposal the identity that this ring would give to a new cluster; empty if a member's build always
      *     continues a stored one
+     * @param doNewcomersYield false beside release 0.6, where added nodes prevail if they have met each other first
      */
-    static ClusterChoice of(final List<Claimant> members, final Optional<Identity> proposal) {
+    static ClusterChoice of(
+            final List<Claimant> members, final Optional<Identity> proposal, final boolean doNewcomersYield) {
         final NodeSet ring = Claimant.nodesOf(members.stream());
         final boolean isWhole =
                 members.stream().allMatch(member -> member.file().nodes().isSubsetOf(ring));
@@ -103,6 +118,10 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
             // New nodes would be quorate by themselves. A host with a past must not keep them from it.
             parties.removeIf(
                     party -> !party.isRunning() && !party.latest().agreed().isMajority(ring));
+        }
+        if (doNewcomersYield) {
+            final List<Party> all = List.copyOf(parties);
+            parties.removeIf(party -> all.stream().anyMatch(older -> party.isAddedTo(older, ring)));
         }
         if (parties.isEmpty()) {
             return choosing(RosterRecord.first(members.get(0).file()), NodeSet.EMPTY, members);

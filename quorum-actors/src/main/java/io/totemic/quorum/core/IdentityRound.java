@@ -12,15 +12,33 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** How the members of one ring give a new cluster its identity, and settle it once all of them have stored it. */
+/**
+ * How the members of one ring give a new cluster its identity, and settle it once all of them have stored it. Until it
+ * has one, none of its rings is primary. Source: {@code docs/decisions/0172-a-new-cluster-waits-for-all.md}.
+ */
 final class IdentityRound {
     private final long ringSeq;
     private final List<Claimant> members;
     private final Set<NodeId> identified = new HashSet<>();
+    private boolean waitsForAll;
 
-    IdentityRound(final long ringSeq, final List<Claimant> members) {
+    /** {@code waitsForAll} is false beside release 0.6, which gives an identity to the first quorate ring. */
+    IdentityRound(final long ringSeq, final List<Claimant> members, final boolean waitsForAll) {
         this.ringSeq = ringSeq;
         this.members = members;
+        this.waitsForAll = waitsForAll;
+    }
+
+    /** An operator has said that no absent node runs a cluster of its own. */
+    void onVouchedFor() {
+        waitsForAll = false;
+    }
+
+    /** The nodes that this ring must meet before it gives the cluster an identity; empty if it has one. */
+    NodeSet awaited(final RosterRecord latest, final NodeSet ring) {
+        return !waitsForAll || latest.cluster().isKnown() || remembered().isPresent() || isComplete(latest, ring)
+                ? NodeSet.EMPTY
+                : latest.agreed().nodes().minus(ring);
     }
 
     void onStored(final NodeId sender, final QuorumMessage.IdentityStored stored) {
@@ -41,24 +59,32 @@ final class IdentityRound {
     Identity nextIdentity(final RosterRecord latest, final NodeSet ring) {
         final Identity known = latest.identity();
         if (!known.cluster().isKnown()) {
-            // Those that have lost their rosters may still know whose their data is.
-            final ClusterId cluster = members.stream()
-                    .filter(Claimant::isNew)
-                    .map(member -> member.record().cluster())
-                    .filter(ClusterId::isKnown)
-                    .findFirst()
-                    .orElseGet(this::drawnCluster);
-            return new Identity(cluster, ringSeq, false, false);
+            return awaited(latest, ring).isEmpty()
+                    ? new Identity(remembered().orElseGet(this::drawnCluster), ringSeq, false, false)
+                    : known;
         }
-        final boolean isDue = latest.agreed().nodes().isSubsetOf(ring)
-                || (latest.agreed().hasMostOfItsNodes(ring)
-                        && members.stream().anyMatch(member -> member.claim().hasData()));
-        if (known.isSettled() || !isDue) {
+        if (known.isSettled() || !isComplete(latest, ring)) {
             return known;
         }
         return identified.containsAll(ring.asList())
                 ? known.settled()
                 : new Identity(known.cluster(), ringSeq, false, false);
+    }
+
+    /** Whether no absent node can bring a cluster to which this one would have to yield. */
+    private boolean isComplete(final RosterRecord latest, final NodeSet ring) {
+        return latest.agreed().nodes().isSubsetOf(ring)
+                || (latest.agreed().hasMostOfItsNodes(ring)
+                        && members.stream().anyMatch(member -> member.claim().hasData()));
+    }
+
+    /** Those that have lost their rosters may still know whose their data is. */
+    private Optional<ClusterId> remembered() {
+        return members.stream()
+                .filter(Claimant::isNew)
+                .map(member -> member.record().cluster())
+                .filter(ClusterId::isKnown)
+                .findFirst();
     }
 
     ClusterId drawnCluster() {

@@ -370,6 +370,11 @@ public final class RingTally {
                 .anyMatch(node -> node.getValue().votes() != roster.votesOf(node.getKey()));
     }
 
+    /** The nodes that a new cluster must meet before a ring of it is primary. */
+    public NodeSet awaited() {
+        return rosters.awaited();
+    }
+
     /** Whether the members are about to agree on another roster. */
     public boolean isRosterChanging() {
         return rosters.isChanging();

@@ -65,7 +65,7 @@ final class RosterAgreement {
 
     private final TreeMap<NodeId, Roster> wantedBy = new TreeMap<>();
     private Pledges pledges = Pledges.NONE;
-    private IdentityRound identities = new IdentityRound(0, List.of());
+    private IdentityRound identities = new IdentityRound(0, List.of(), false);
     private Pledge change;
     private Consensus current;
     private Consensus next;
@@ -130,7 +130,7 @@ final class RosterAgreement {
         members = contributions.entrySet().stream()
                 .flatMap(said -> Claimant.of(said.getKey(), said.getValue()).stream())
                 .toList();
-        identities = new IdentityRound(ringSeq, members);
+        identities = new IdentityRound(ringSeq, members, capabilities.has(Capability.RELEASE_0_7));
         wantedBy.clear();
         members.forEach(member -> wantedBy.put(member.node(), member.file()));
         // Builds without this agreement contribute nothing to it.
@@ -141,7 +141,8 @@ final class RosterAgreement {
                     members,
                     capabilities.has(Capability.OWN_HISTORY)
                             ? Optional.of(new Identity(identities.drawnCluster(), ringSeq, false, false))
-                            : Optional.empty());
+                            : Optional.empty(),
+                    capabilities.has(Capability.RELEASE_0_7));
         } else {
             choice = isPossible
                     ? ClusterChoice.ignoringIdentities(members, record.identity())
@@ -211,6 +212,9 @@ final class RosterAgreement {
 
     /** A message of a member, at its place in the order. */
     void onMessage(final NodeId sender, final QuorumMessage message, final Effects<QuorumEffect> out) {
+        if (message instanceof QuorumMessage.Reconfigure request && vouchesForAbsentNodes(request)) {
+            identities.onVouchedFor();
+        }
         if (message instanceof QuorumMessage.RosterWanted wish) {
             wantedBy.put(sender, wish.roster());
             recountFiles();
@@ -226,6 +230,21 @@ final class RosterAgreement {
             countsFor(message).forEach(count -> count.onMessage(sender, message));
         }
         advance(out);
+    }
+
+    /** Whether an operator says with this request that the members are to go on without the absent nodes. */
+    private boolean vouchesForAbsentNodes(final QuorumMessage.Reconfigure request) {
+        return switch (request.parameter()) {
+            case CANCEL_WAIT_FOR_ALL -> true;
+            case EXPECTED_VOTES ->
+                request.value() < latest.agreed().votesOf(latest.agreed().nodes());
+            case NODE_VOTES -> !latest.agreed().isMajority(ring());
+        };
+    }
+
+    /** The nodes that a cluster without an identity must meet before a ring of it is primary. */
+    NodeSet awaited() {
+        return vetoes == null || choice.isContested() ? NodeSet.EMPTY : identities.awaited(latest, ring());
     }
 
     /**

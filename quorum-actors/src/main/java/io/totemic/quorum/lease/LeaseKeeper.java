@@ -13,6 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
@@ -177,9 +178,11 @@ public final class LeaseKeeper {
         final long nowNs = time.nowNs();
         final PrimaryRule bySettings = LeaseStart.ruleOf(
                 count.countedBy(), term.isFenced(), status.device().votes());
-        final PrimaryRule rule = count.hasForgettableVotes() && !term.isFenced()
-                ? new PrimaryRule(bySettings.votes(), bySettings.tieBreaker(), PrimaryRule.Trust.NOTHING)
-                : bySettings;
+        final PrimaryRule rule = new PrimaryRule(
+                bySettings.votes(),
+                bySettings.tieBreaker(),
+                count.hasForgettableVotes() && !term.isFenced() ? PrimaryRule.Trust.NOTHING : bySettings.trust(),
+                count.awaited());
         final boolean isMajorityEnough = isMajorityEnough(count);
         final boolean isPrimary = lease.onStatus(status, rule, isMajorityEnough, nowNs);
         if (count.countedBy().hasProvider()) {
@@ -199,6 +202,9 @@ public final class LeaseKeeper {
                             isPrimary);
         }
         publish();
+        if (status.verdict().state() != QuorumVerdict.State.PENDING) {
+            log.awaiting(rule, status.verdict().isQuorate(), nowNs);
+        }
         if (isPrimary && term.value().isInForce()) {
             log.begun(
                     term.value()
@@ -250,7 +256,7 @@ public final class LeaseKeeper {
         final long leaseNs = lease.checkLapse(nowNs, effects);
         effects.drainTo(this::apply, barrier);
         tellMembership();
-        return Math.min(pulseNs, leaseNs);
+        return Math.min(Math.min(pulseNs, leaseNs), log.onTime(nowNs));
     }
 
     private void tellMembership() {

@@ -5,8 +5,10 @@
 package io.totemic.quorum.lease;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PrimaryRule;
 import io.totemic.quorum.lease.core.LeaseSettings;
 import io.totemic.quorum.silence.core.SilenceEffect;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +19,11 @@ final class LeaseLog {
 
     private static final Logger QUORUM = NodeLoggers.get("totemic.QUORUM");
 
+    /** The nodes of a new cluster usually start within this time, which is then no reason to warn. */
+    private static final long FIRST_START_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private PrimaryRule awaiting = PrimaryRule.QUORATE;
+    private long warnAtNs = Deadlines.NONE;
     private boolean wasFragile;
     private boolean wasWaitLong;
     private NodeSet loggedExclusions = NodeSet.EMPTY;
@@ -24,6 +31,24 @@ final class LeaseLog {
 
     void ringInstalled() {
         loggedExclusions = NodeSet.EMPTY;
+    }
+
+    /** Votes were counted, and this rule says whether a new cluster still awaits nodes. */
+    void awaiting(final PrimaryRule rule, final boolean isQuorate, final long nowNs) {
+        final PrimaryRule now = isQuorate ? rule : PrimaryRule.QUORATE;
+        if (!now.awaited().equals(awaiting.awaited())) {
+            awaiting = now;
+            warnAtNs = now.awaited().isEmpty() ? Deadlines.NONE : nowNs + FIRST_START_NS;
+        }
+    }
+
+    /** Returns when to call this again. */
+    long onTime(final long nowNs) {
+        if (nowNs >= warnAtNs) {
+            warnAtNs = Deadlines.NONE;
+            QUORUM.warn("No lease, lock or singleton of Totemic is granted: {}", awaiting.refusal());
+        }
+        return warnAtNs;
     }
 
     /** This node wants {@code wantedNs}, and its ring has agreed on {@code silenceNs}. */

@@ -24,8 +24,8 @@ class ClusterChoiceTest {
     @ParameterizedTest
     @MethodSource("cases")
     void shouldChooseAsTheTableSays(final RingTable ring) {
-        final String choice = describe(ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL)));
-        final String besideOlderBuild = describe(ClusterChoice.of(ring.members(), Optional.empty()));
+        final String choice = describe(ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL), true));
+        final String besideOlderBuild = describe(ClusterChoice.of(ring.members(), Optional.empty(), false));
 
         assertThat(ring.steps())
                 .isEqualTo(

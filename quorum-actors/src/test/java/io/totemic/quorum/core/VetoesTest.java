@@ -25,7 +25,7 @@ class VetoesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void shouldDenyQuorumAsTheTableSays(final RingTable ring) {
-        final ClusterChoice choice = ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL));
+        final ClusterChoice choice = ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL), true);
         final TreeMap<NodeId, Roster> files = new TreeMap<>();
         ring.members().forEach(member -> files.put(member.node(), member.file()));
         final Consensus count = countBy(choice.latest().agreed(), NodeSet.copyOf(files.keySet()));
