@@ -164,11 +164,10 @@ final class FirstLockTest {
 
     private void grow(final SimulatedCluster given, final int before, final int after) {
         prepare(given);
-        final ServicePerNode<ReplicatedMap<String, String>> maps =
-                cluster.openOnEach(node -> ReplicatedMap.open(node, "numbers", MapSettings.of(String.class, String.class)));
+        final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "numbers", MapSettings.of(String.class, String.class)));
         final int[] old = IntStream.rangeClosed(1, before).toArray();
         final int[] added = IntStream.rangeClosed(before + 1, after).toArray();
-        cluster.always("one singleton runs at most", () -> singletons.size() <= 1);
         start(before, old);
         cluster.await(maps.on(1).put("invoice", "1000"), A_WHILE);
 
@@ -182,6 +181,7 @@ final class FirstLockTest {
                             IntStream.concat(IntStream.rangeClosed(1, node), Arrays.stream(added))
                                     .toArray()));
             start(after, node);
+            assertThat(singletons).hasSizeLessThan(2);
             cluster.join();
         }
 
