@@ -35,26 +35,6 @@ class ClientTest(KeeperTest):
         for unfit in [(1, 2), {1: 2}, {1}, Decimal("NaN"), http.HTTPStatus.OK]:
             self.assertRaises(TypeError, entries.put, "key", unfit)
 
-    def test_a_destroyed_map_comes_back_only_in_another_cluster(self) -> None:
-        books = self.client.map(self.name)
-        books.put("tea", 1)
-        self.other._attachment.ask("destroy", {"map": self.name}, books._deadline())
-        with self.assertRaises(totemic.NotDoneError):
-            books.get("tea")
-
-        def as_restored(url: str, name: str, fields: Json, send: Callable[[], Json]) -> Json:
-            answer = send()
-            return {**answer, "cluster": "another"} if answer["answer"] == "session-opened" else answer
-
-        self.intercept(self.client, as_restored)
-        with self.assertLogs("totemic", "WARNING") as logged:
-            self.relay.is_cut = True
-            self.until(lambda: self.client._attachment.place is None)
-            self.relay.is_cut = False
-            self.until(lambda: any("now cluster another" in line for line in logged.output))
-        books.put("tea", 2)
-        self.assertEqual(books.get("tea"), 2)
-
     def test_conditions(self) -> None:
         entries = self.client.map(self.name)
         entries.replace("key", None, 1)

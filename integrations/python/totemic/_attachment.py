@@ -17,8 +17,9 @@ from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, now
 from ._errors import NotDoneError, checked, is_passing, reason_of, refusal
 from ._heartbeats import Heartbeats, Patience
 from ._http import Server
+from ._known import KnownStates
 from ._search import Found, Scout, Search
-from ._session import OLDEST_VERSION, VERSION, Place, Session, untimed
+from ._session import BARE_NAMES_VERSION, OLDEST_VERSION, VERSION, Place, Session, untimed
 
 if TYPE_CHECKING:
     from ._watches import Follower
@@ -53,9 +54,7 @@ class Attachment:
         self.watches: dict[int, Follower[Any]] = {}
         self.is_closed = False
         self.is_denied = False
-        # How often the servers have become another cluster, as they do by a restore.
-        self.cluster_changes = 0
-        self._cluster: str | None = None
+        self.known = KnownStates()
         # Held during a move, which gives the session another id.
         self.moving = threading.Lock()
         self.numbers = itertools.count(1)
@@ -125,16 +124,7 @@ class Attachment:
         return None
 
     def _settle(self, session: Session, server: Server, opened: Json) -> None:
-        cluster = opened.get("cluster", self._cluster)
-        if self._cluster not in (None, cluster):
-            LOG.warning(
-                "The servers are now cluster %s and no longer %s, as after a restore."
-                " This client creates the maps, queues and topics again that it has open and the cluster lacks",
-                cluster,
-                self._cluster,
-            )
-            self.cluster_changes += 1
-        self._cluster = cluster
+        self.known.on_cluster(opened.get("cluster"))
         with self.changed:
             session.id = opened["session"]
             self.session = session
@@ -279,12 +269,15 @@ class Attachment:
                 tried = place
             yield tried
 
-    def ask(self, name: str, fields: Json, deadline: float, session: Session | None = None) -> Json:
-        """Makes a call that does no harm if it is made twice. With `session`, the call names that session."""
+    def ask(self, name: str, fields: Json, deadline: float, session: Session | None = None, state: str = "") -> Json:
+        """Makes a call that does no harm if it is made twice. With `session`, the call names that session.
+
+        A call that has the field `create` needs the path of its `state`.
+        """
         why = None
         for place in self.places(deadline, session):
             sent = now()
-            answer = place.post(name, {**fields, "session": place.id} if session else fields)
+            answer = self.post(place, state, name, {**fields, "session": place.id} if session else fields)
             if "map" in fields:
                 is_stuck = is_passing(answer) and now() - sent > OVERDUE
                 (place.unread.add if is_stuck else place.unread.discard)("map/" + fields["map"])
@@ -292,6 +285,18 @@ class Attachment:
                 return checked(answer)
             why = reason_of(answer)
         raise self.failure(why)
+
+    def post(self, place: Place, state: str, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
+        """Decides for each attempt whether it may create the state, since the cluster may change while a call waits."""
+        if fields.get("create") and self.known.is_of_former_cluster(state):
+            fields = {**fields, "create": False}
+        bare_name = fields.get("create") and self.known.name_to_check(state)
+        if bare_name and place.version >= BARE_NAMES_VERSION:
+            answer = place.post("check-name", {"state": state, "bareName": bare_name}, wait)
+            if answer["answer"] != "done":
+                return answer
+            self.known.on_name_right(state)
+        return self.known.explain(state, place.post(name, fields, wait))
 
     def failure(self, why: str | None) -> NotDoneError:
         if self.is_closed:
@@ -307,7 +312,7 @@ class Attachment:
                     return place.session, place.session.states[state]
             wait = min(CALL_MAX, max(OVERDUE, in_outage - now()))
             fields = {"session": place.id, "state": state, "create": create, "timeoutMs": round(wait * 1000)}
-            answer = place.post("attach", fields, wait)
+            answer = self.post(place, state, "attach", fields, wait)
             if is_passing(answer):
                 why = reason_of(answer)
                 continue

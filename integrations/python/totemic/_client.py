@@ -128,15 +128,15 @@ class Client:
 
     def map(self, name: str) -> Map:
         """Keepers create the map at its first use."""
-        return Map(self, "map", self._resolve(name))
+        return Map(self, "map", name)
 
     def queue(self, name: str) -> Queue:
         """Keepers create the queue at its first use."""
-        return Queue(self, "queue", self._resolve(name))
+        return Queue(self, "queue", name)
 
     def topic(self, name: str) -> Topic:
         """Keepers create the topic at its first use."""
-        return Topic(self, "topic", self._resolve(name))
+        return Topic(self, "topic", name)
 
     def close(self) -> None:
         """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""

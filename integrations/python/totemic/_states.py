@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING
 from ._attachment import Attachment
 from ._base import OVERDUE, Json, now
 from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of, refusal
+from ._known import LACKING
 from ._writes import Request, Write
 
 if TYPE_CHECKING:
@@ -17,19 +18,24 @@ if TYPE_CHECKING:
 
 class State:
     def __init__(self, client: Client, kind: str, name: str) -> None:
-        self.name = name
+        self.name = client._resolve(name)
         self._client = client
         self._attachment: Attachment = client._attachment
         self._kind = kind
-        self._path: str = f"{kind}/{name}"
-        self._existed_in: int | None = None
+        self._path: str = f"{kind}/{self.name}"
+        self._has_existed = False
+        if self.name == client._prefix + str(name) and client._prefix:
+            self._attachment.known.on_bare_name(self._path, str(name))
+        else:
+            self._attachment.known.on_name_right(self._path)
 
     def _may_create(self) -> bool:
-        """A state that was destroyed in this cluster must not come back by the next call of each client."""
-        return self._existed_in != self._attachment.cluster_changes
+        """A state that was destroyed must not come back by the next call of each client."""
+        return not self._has_existed
 
     def _on_exists(self) -> None:
-        self._existed_in = self._attachment.cluster_changes
+        self._has_existed = True
+        self._attachment.known.on_exists(self._path)
 
     def set_limit(self, size: int) -> None:
         """Sets how many bytes this may hold, for all its users. 0 brings the default back."""
@@ -37,18 +43,21 @@ class State:
 
     def limit(self) -> int:
         """What `set_limit` has stored, as this client's node knows it; 0 for the default."""
-        return int(self._attachment.ask("get-limits", {"state": self._path}, self._deadline())["bytes"])
+        return int(self._ask("get-limits", {"state": self._path})["bytes"])
 
     def destroy(self) -> None:
         """Erases this on all nodes, which must all be up. A new object from the client creates it again."""
         attachment, why = self._attachment, None
+        call = "destroy" if self._kind == "map" else "destroy-" + self._kind
         for place in attachment.places(self._deadline()):
-            answer = place.post("destroy" if self._kind == "map" else "destroy-" + self._kind, {self._kind: self.name})
+            answer = attachment.post(place, self._path, call, {self._kind: self.name})
             if answer.get("reason") == "UNKNOWN":
                 raise UnknownOutcomeError(f"{self._path} may or may not have been destroyed: {reason_of(answer)}")
             if not is_passing(answer):
-                checked(answer)
+                if answer.get("code") != LACKING:
+                    checked(answer)
                 self._on_exists()
+                attachment.known.on_destroyed(self._path)
                 with attachment.changed:
                     # The next write must not rely on an attachment that has ended with the state.
                     attachment.changed.wait_for(lambda: self._path not in place.session.states, 2 * OVERDUE)  # noqa: B023
@@ -57,18 +66,17 @@ class State:
         raise attachment.failure(why)
 
     def _set_limits(self, limits: Json) -> None:
-        self._attachment.ask(
-            "set-limits", {"state": self._path, "create": self._may_create(), **limits}, self._deadline()
-        )
+        self._ask("set-limits", {"state": self._path, "create": self._may_create(), **limits})
         self._on_exists()
 
     def _deadline(self) -> float:
         return now() + self._client._timeout
 
+    def _ask(self, name: str, fields: Json) -> Json:
+        return self._attachment.ask(name, fields, self._deadline(), state=self._path)
+
     def _read(self, name: str, fields: Json) -> Json:
-        answer = self._attachment.ask(
-            name, {self._kind: self.name, "create": self._may_create(), **fields}, self._deadline()
-        )
+        answer = self._ask(name, {self._kind: self.name, "create": self._may_create(), **fields})
         self._on_exists()
         return answer
 

@@ -68,6 +68,7 @@ final class Attachment {
     }
 
     final Clusters clusters = new Clusters();
+    final KnownStates known = new KnownStates(clusters);
 
     private final Loop loop;
     private final SessionWish wish;

@@ -22,8 +22,8 @@ final class Clusters {
         }
         if (identity != null && !identity.equals(opened.cluster())) {
             Loop.LOG.warn(
-                    "The servers are now cluster {} and no longer {}, as after a restore. This client creates the maps,"
-                            + " queues and topics again that it has open and the cluster lacks",
+                    "The servers are now cluster {} and no longer {}, as after a restore. Calls to the maps, queues and"
+                            + " topics that this client has used are refused while the cluster lacks them",
                     opened.cluster(),
                     identity);
             changes.incrementAndGet();

@@ -77,6 +77,9 @@ final class Lane {
         private Runnable cancelTimer;
         private boolean isInFlight;
 
+        /** Its last draft; null before the first. */
+        private Call drafted;
+
         /** Null unless it is a write that was sent in a lasting session. */
         private Numbering numbering;
 
@@ -212,18 +215,13 @@ final class Lane {
                         new Answer.NotDone(Reason.REFUSED, "the node is too old for this call: upgrade all nodes"));
                 continue;
             }
-            final Optional<StateName> missing =
-                    drafted.attachesTo().filter(state -> session.isLasting && session.attachmentTo(state) == 0);
-            if (missing.isPresent() && batch.isEmpty()) {
-                attach(
-                        session,
-                        call,
-                        missing.get(),
-                        drafted instanceof Call.ToState toState && toState.create(),
-                        timeoutMs);
+            call.drafted = drafted;
+            final Optional<Call.Named> preparation = preparationOf(drafted, session, timeoutMs);
+            if (preparation.isPresent() && batch.isEmpty()) {
+                prepare(session, call, preparation.get(), timeoutMs);
                 return;
             }
-            if (missing.isPresent()) {
+            if (preparation.isPresent()) {
                 break;
             }
             longestMs = Math.max(longestMs, timeoutMs);
@@ -274,33 +272,39 @@ final class Lane {
         });
     }
 
-    /** The call that needs the attachment shares its fate, and is not in flight itself. */
-    private void attach(
-            final Session session,
-            final Pending call,
-            final StateName state,
-            final boolean mayCreate,
-            final long timeoutMs) {
+    /** What must be answered before this call is sent: the check of a new name, and then the attachment. */
+    private Optional<Call.Named> preparationOf(final Call call, final Session session, final long timeoutMs) {
+        final boolean mayCreate = call instanceof Call.ToState toState && toState.create();
+        if (mayCreate && session.version >= Call.BARE_NAMES_VERSION) {
+            final Optional<Call.CheckName> check = attachment.known.checkOf(((Call.ToState) call).state());
+            if (check.isPresent()) {
+                return Optional.of(check.get());
+            }
+        }
+        return call.attachesTo()
+                .filter(state -> session.isLasting && session.attachmentTo(state) == 0)
+                .map(state -> new Call.Attach(session.id, state, mayCreate, timeoutMs, null));
+    }
+
+    /** The call that needs the preparation shares its fate, and is not in flight itself. */
+    private void prepare(final Session session, final Pending call, final Call.Named first, final long timeoutMs) {
         final long epoch = session.epoch();
-        exchange(
-                session,
-                List.of(new Call.Attach(session.id, state, mayCreate, timeoutMs, null)),
-                timeoutMs,
-                Optional.of(state),
-                response -> {
-                    final Answer answer = answerOf(response, 0, Kind.REPEATABLE);
-                    if (isWorthRepeating(answer)) {
-                        call.obstacle = (Answer.NotDone) answer;
-                        loop.after(Attachment.PAUSE, this::resume);
-                        return;
-                    }
-                    if (answer instanceof Answer.NotDone notDone) {
-                        refuse(call, notDone);
-                    } else if (session.epoch() == epoch) {
-                        session.onAttached(state);
-                    }
-                    loop.run(this::resume);
-                });
+        exchange(session, List.of(first), timeoutMs, Optional.of(first.state()), response -> {
+            final Answer answer = attachment.known.explain(first, answerOf(response, 0, Kind.REPEATABLE));
+            if (isWorthRepeating(answer)) {
+                call.obstacle = (Answer.NotDone) answer;
+                loop.after(Attachment.PAUSE, this::resume);
+                return;
+            }
+            if (answer instanceof Answer.NotDone notDone) {
+                refuse(call, notDone);
+            } else if (first instanceof Call.CheckName) {
+                attachment.known.onNameRight(first.state());
+            } else if (session.epoch() == epoch) {
+                session.onAttached(first.state());
+            }
+            loop.run(this::resume);
+        });
     }
 
     private List<Pending> takeBatch(final Session session) {
@@ -447,7 +451,7 @@ final class Lane {
 
     /** A numbered write whose outcome is unknown counts as one that is worth repeating. */
     private Answer answerTo(final Pending call, final int index, final Response response) {
-        final Answer answer = answerOf(response, index, call.kind);
+        final Answer answer = attachment.known.explain(call.drafted, answerOf(response, index, call.kind));
         call.isAstray = answer instanceof Answer.NotDone
                 && (call.isAstray || (response instanceof Failed && isUnknown(answer)));
         if (call.numbering == null || !isUnknown(answer)) {

@@ -86,7 +86,7 @@ final class StateCalls {
     /** Called by the loop when the node may serve again, or the session has ended. */
     void resume() {
         if (limitedIn != NEVER && limitedIn != attachment.clusters.changes() && !isClosed()) {
-            limitedIn = NEVER;
+            limitedIn = attachment.clusters.changes();
             limitAgain.run();
         }
         lanes.forEach(Lane::send);
@@ -106,13 +106,16 @@ final class StateCalls {
         return onMoving.get();
     }
 
-    /** False once the state has answered in this cluster, so that no later call brings back one that was destroyed. */
+    /** False once the state has answered, so that no later call brings back empty what was destroyed or lost. */
     boolean mayCreate() {
-        return createsStates && existedIn != attachment.clusters.changes();
+        return createsStates && existedIn == NEVER && !attachment.known.isOfFormerCluster(state);
     }
 
     void onExists() {
-        existedIn = attachment.clusters.changes();
+        if (existedIn != attachment.clusters.changes()) {
+            existedIn = attachment.clusters.changes();
+            attachment.known.onExists(state);
+        }
         refusal = Optional.empty();
     }
 
@@ -201,6 +204,7 @@ final class StateCalls {
 
     CompletionStage<Void> destroy(final Lane lane, final Lane.Draft draft) {
         return callBack(lane, Lane.Kind.WRITE, 0, draft, done -> {
+            attachment.known.onDestroyed(state);
             close();
             return null;
         });

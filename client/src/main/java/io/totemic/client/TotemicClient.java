@@ -189,8 +189,15 @@ public final class TotemicClient implements Coordinator {
     /** The same with a name and a timeout for its session. */
     @InternalApi
     public static TotemicClient over(final Transport transport, final String name, final Duration sessionTimeout) {
+        return over(transport, name, sessionTimeout, NamePrefix.NONE);
+    }
+
+    /** The same with a prefix. */
+    @InternalApi
+    public static TotemicClient over(
+            final Transport transport, final String name, final Duration sessionTimeout, final NamePrefix prefix) {
         final var wish = new SessionWish(Limits.checkedName(name), Limits.checkedSessionTimeout(sessionTimeout));
-        return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true, NamePrefix.NONE);
+        return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true, prefix);
     }
 
     /** Waits for the first session, or closes the client and throws. */
@@ -339,7 +346,7 @@ public final class TotemicClient implements Coordinator {
     /** A handle that no other call returns, so that only its holder ends its subscribers. */
     @InternalApi
     public <T> TypedTopic<T> ownTopic(final String name, final PayloadCodec<T> codec) {
-        return openOwn(TopicStore.KIND, prefix.resolve(name), calls -> topicOn(calls, codec));
+        return openOwn(stateOf(TopicStore.KIND, name), calls -> topicOn(calls, codec));
     }
 
     @Override
@@ -375,7 +382,7 @@ public final class TotemicClient implements Coordinator {
     /** A handle that no other call returns, so that only its holder ends its consumers. */
     @InternalApi
     public <T> TypedQueue<T> ownQueue(final String name, final PayloadCodec<T> codec) {
-        return openOwn(QueueStore.KIND, prefix.resolve(name), calls -> queueOn(calls, codec));
+        return openOwn(stateOf(QueueStore.KIND, name), calls -> queueOn(calls, codec));
     }
 
     private synchronized <S> S open(
@@ -385,14 +392,19 @@ public final class TotemicClient implements Coordinator {
             final Predicate<S> isOver,
             final Function<StateCalls, S> typed) {
         checkOpen();
-        final String name = prefix.resolve(given);
-        return handles.open(kind, name, types, isOver, () -> openOwn(kind, name, typed));
+        final StateName state = stateOf(kind, given);
+        return handles.open(kind, state.name(), types, isOver, () -> openOwn(state, typed));
     }
 
-    private synchronized <S> S openOwn(final StateKind kind, final String name, final Function<StateCalls, S> typed) {
+    private StateName stateOf(final StateKind kind, final String given) {
+        final StateName state = new StateName(kind, prefix.resolve(given));
+        kind.checkedGroupOf(state.name());
+        attachment.known.onNamed(state, given);
+        return state;
+    }
+
+    private synchronized <S> S openOwn(final StateName state, final Function<StateCalls, S> typed) {
         checkOpen();
-        kind.checkedGroupOf(name);
-        final StateName state = new StateName(kind, name);
         final CompletableFuture<?> earlier = CompletableFuture.allOf(undrained.stream()
                 .filter(other -> other.state.equals(state) && other.isClosed())
                 .map(StateCalls::whenDrained)

@@ -40,6 +40,7 @@ import java.util.stream.Stream;
 @JsonSubTypes({
     @JsonSubTypes.Type(value = Call.OpenSession.class, name = "open-session"),
     @JsonSubTypes.Type(value = Call.CheckStates.class, name = "check-states"),
+    @JsonSubTypes.Type(value = Call.CheckName.class, name = "check-name"),
     @JsonSubTypes.Type(value = Call.ResumeSession.class, name = "resume-session"),
     @JsonSubTypes.Type(value = Call.Attach.class, name = "attach"),
     @JsonSubTypes.Type(value = Call.Heartbeat.class, name = "heartbeat"),
@@ -100,6 +101,9 @@ public sealed interface Call {
 
     /** The first version in which the functions of a client get turns, and share the revisions of a write. */
     int FUNCTIONS_VERSION = 8;
+
+    /** The first version in which a node tells whether a prefix would hide a state. */
+    int BARE_NAMES_VERSION = 9;
 
     /** The first version that has this call with the fields that it uses. */
     default int sinceVersion() {
@@ -301,10 +305,32 @@ public sealed interface Call {
             states = Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
         }
 
-        /** The status routes show the same to anybody. */
+        /** The answer says nothing about the states that the token may not read. */
         @Override
         public Optional<Access> access() {
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Asks whether creating this state would hide one that has the name without the client's prefix. Changes nothing.
+     */
+    record CheckName(StateName state, String bareName) implements Named {
+        public CheckName {
+            Limits.require(state != null && !state.isTable(), "state must be map/NAME, queue/NAME or topic/NAME");
+            Limits.require(
+                    bareName != null && state.name().endsWith(bareName),
+                    "bareName must be the name of the state without its prefix");
+        }
+
+        @Override
+        public int sinceVersion() {
+            return BARE_NAMES_VERSION;
+        }
+
+        @Override
+        public Optional<Access> access() {
+            return Optional.of(new Access(false, state.name()));
         }
     }
 

@@ -14,6 +14,7 @@ import io.totemic.map.Reason;
 @InternalApi
 public enum Refusal {
     NO_SUCH_STATE(Reason.REFUSED),
+    PREFIX_HIDES_STATE(Reason.REFUSED),
     STATE_NOT_OPEN(Reason.NOT_READY),
     STATE_NOT_SERVING(Reason.NOT_READY),
     NODE_LEAVING(Reason.NOT_READY),

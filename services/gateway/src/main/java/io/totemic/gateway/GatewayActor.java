@@ -432,6 +432,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     .delay()
                     .<Answer>map(Refusal.STATE_NOT_SERVING::because)
                     .orElseGet(() -> admit(question)));
+        } else if (call instanceof Call.CheckName check) {
+            states.checkName(question, check);
         } else if (call instanceof Call.GetLeader get) {
             states.tellLeader(question, get);
         } else if (closed.isPresent()) {
@@ -446,7 +448,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         return question.call() instanceof Call.ResumeSession resume
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
                 : resumptions.check(
-                        ((Call.CheckStates) question.call()).states(),
+                        ((Call.CheckStates) question.call())
+                                .states().stream()
+                                        .filter(state ->
+                                                state.equals(StateName.LOCKS) || question.mayRead(state.name()))
+                                        .toList(),
                         sessions.refusalOfSession(question.rights()).isPresent());
     }
 

@@ -32,6 +32,10 @@ record Question(Call call, Rights rights, Supplier<String> address, CompletableF
         return answer.isDone();
     }
 
+    boolean mayRead(final String name) {
+        return rights.allow(new Call.Access(false, name));
+    }
+
     /** Whether the call asks for its state to be created, and may do so. */
     boolean mayCreate() {
         return call instanceof Call.ToState toState

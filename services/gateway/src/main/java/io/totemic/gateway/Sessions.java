@@ -150,6 +150,7 @@ final class Sessions {
             final ClientSession session = add(id.toString(), door.secrets.get(), rights, Optional.of(identity), nowNs);
             accesses.forEach(access -> session.owner.onUsed(access, rights));
             parts.resumptions.resume(call, session, session.visits.orElseThrow());
+            // This call does not say which version the client speaks, so an older one is told a later version.
             return opened(session, Call.VERSION);
         });
     }

@@ -16,6 +16,7 @@ import io.totemic.lock.engine.LockType;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.memory.SharedLimit;
 import io.totemic.replicated.StateKind;
+import io.totemic.spi.BareNames;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.Followed;
 import io.totemic.spi.Keeping;
@@ -238,6 +239,24 @@ final class States {
                             + delay.map(why -> ": " + why).orElse(""));
         } else {
             question.refuse(Refusal.NO_SUCH_STATE, call.state().absence());
+        }
+    }
+
+    /** A token that may not read the state with the bare name must not learn whether that exists. */
+    void checkName(final Question question, final Call.CheckName call) {
+        final StateName state = call.state();
+        final Optional<String> delay = NodeServices.of(node).registry().reasonOf(Keeping.KEEPERS);
+        if (keeping.isEmpty() || find(state).isPresent() || !question.mayRead(call.bareName())) {
+            question.answer(new Answer.Done());
+        } else if (delay.isPresent()) {
+            question.refuse(Refusal.STATE_NOT_SERVING, state + " is being opened: " + delay.get());
+        } else {
+            BareNames.refusalOf(node, state.kind(), state.name(), call.bareName())
+                    .whenComplete((refusal, failure) -> question.answer(
+                            failure == null
+                                    ? refusal.<Answer>map(Refusal.PREFIX_HIDES_STATE::because)
+                                            .orElseGet(Answer.Done::new)
+                                    : Refusal.NODE_LEAVING.because("the node is leaving")));
         }
     }
 

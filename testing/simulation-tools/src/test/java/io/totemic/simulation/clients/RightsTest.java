@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
+import io.totemic.client.wire.StateName;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.keeper.Keeper;
@@ -76,6 +77,24 @@ final class RightsTest {
         assertThat(call(SHOP, stand, create("shop/c")))
                 .map(RightsTest::codeOf)
                 .containsExactly("done", "TOO_MANY_STATES");
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldTellOfAStateThatAPrefixWouldHideOnlyThoseWhoMayReadIt(final SimulatedCluster given) {
+        start(given);
+        call(Rights.ALL, create("prices"));
+        final Call hiding = new Call.CheckName(StateName.parse("map/shop/prices"), "prices");
+        final Call ofOtherKind = new Call.CheckName(StateName.parse("queue/shop/prices"), "prices");
+
+        assertThat(call(Rights.ALL, hiding, ofOtherKind))
+                .map(RightsTest::codeOf)
+                .containsExactly("PREFIX_HIDES_STATE", "done");
+        assertThat(call(SHOP, hiding)).map(RightsTest::codeOf).containsExactly("done");
+        assertThat(call(SHOP, new Call.CheckStates(List.of(StateName.parse("map/prices")))))
+                .isEqualTo(call(SHOP, new Call.CheckStates(List.of(StateName.parse("map/absent")))));
+
+        call(SHOP, create("shop/prices"));
+        assertThat(call(Rights.ALL, hiding)).map(RightsTest::codeOf).containsExactly("done");
     }
 
     @SimulatedTest(seeds = 1)

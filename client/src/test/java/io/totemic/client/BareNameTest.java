@@ -1,0 +1,68 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.totemic.client.wire.Answer;
+import io.totemic.client.wire.Call;
+import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.Refusal;
+import io.totemic.client.wire.StateName;
+import io.totemic.replicated.Place;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A client with a prefix asks its node before it creates a state whose name was written without that prefix. */
+final class BareNameTest {
+    private PlayedNode node;
+    private TotemicClient client;
+
+    private void start(final int version, final Answer toCheck) {
+        node = new PlayedNode(version);
+        node.answers = call -> call instanceof Call.CheckName ? toCheck : new Answer.AtPlace(new Place(1, 1));
+        client = TotemicClient.over(node, "client", Limits.SESSION_TIMEOUT, NamePrefix.of("billing/"));
+    }
+
+    private CompletableFuture<?> publishTo(final String topic) {
+        final CompletableFuture<?> done =
+                client.topic(topic, String.class).publish("a", "b").toCompletableFuture();
+        node.runFor(Duration.ofSeconds(1));
+        return done;
+    }
+
+    @Test
+    void shouldCreateNothingUntilTheNameIsWrittenInFull() {
+        start(Call.VERSION, Refusal.PREFIX_HIDES_STATE.because("it would hide news"));
+
+        assertThatThrownBy(() -> publishTo("news").getNow(null)).hasMessageContaining("it would hide news");
+        assertThat(node.received(Call.Publish.class)).isEmpty();
+
+        assertThat(publishTo("../news")).isCompleted();
+        assertThat(publishTo("billing/news")).isCompleted();
+        assertThat(publishTo("news")).isCompleted();
+        assertThat(node.received(Call.CheckName.class))
+                .containsExactly(new Call.CheckName(StateName.parse("topic/billing/news"), "news"));
+    }
+
+    @Test
+    void shouldAskOnlyOnce() {
+        start(Call.VERSION, new Answer.Done());
+
+        assertThat(publishTo("news")).isCompleted();
+        assertThat(publishTo("news")).isCompleted();
+        assertThat(node.received(Call.CheckName.class)).hasSize(1);
+    }
+
+    @Test
+    void shouldNotAskAnOlderNode() {
+        start(Call.BARE_NAMES_VERSION - 1, new Answer.Done());
+
+        assertThat(publishTo("news")).isCompleted();
+        assertThat(node.received(Call.CheckName.class)).isEmpty();
+    }
+}
