@@ -8,7 +8,6 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.SickNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.NotQuorate;
@@ -77,7 +76,7 @@ final class ReplicaReport {
 
     private String reason() {
         if (isSecondary && core.hasProvider()) {
-            return PrimaryRule.NOT_PRIMARY;
+            return resources.services().primaryRule().refusal();
         }
         return isDormant()
                 ? Reasons.ofDormant(applicationsWithoutReplica())
