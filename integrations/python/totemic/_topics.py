@@ -8,10 +8,13 @@ from dataclasses import dataclass
 from typing import Any
 
 from ._base import Json, require
+from ._errors import checked, is_passing, reason_of
 from ._states import State
 from ._values import from_wire, to_wire
 from ._watches import Follower
 from ._writes import Write
+
+_KEEPING_VERSION = 9
 
 
 @dataclass(frozen=True)
@@ -42,9 +45,30 @@ class Topic(State):
             raise ValueError("give either after or from_oldest")
         return Subscription(self, None if from_oldest else after or self.last_place(), prefix)
 
-    def set_limit(self, size: int, *, events: int = 0, seconds: int = 0) -> None:
-        """Sets how many bytes and events the topic retains, and for how long. Each is the default if it is 0."""
-        self._set_limits({"bytes": size, "events": events, "ageSeconds": seconds})
+    def set_limit(self, size: int | None = None, *, events: int | None = None, seconds: int | None = None) -> None:
+        """Sets how many bytes and events the topic retains, and for how long. What exceeds that is removed at once.
+
+        A limit that is left out stays as it is, and 0 brings its default back.
+        """
+        limits = {"bytes": size, "events": events, "ageSeconds": seconds}
+        named = {name: limit for name, limit in limits.items() if limit is not None}
+        attachment, why = self._attachment, None
+        for place in attachment.places(self._deadline()):
+            kept = self._stored_limits() if place.version < _KEEPING_VERSION and len(named) < len(limits) else {}
+            answer = place.post("set-limits", {"state": self._path, "create": self._may_create(), **kept, **named})
+            if not is_passing(answer):
+                checked(answer)
+                self._on_exists()
+                return
+            why = reason_of(answer)
+        raise attachment.failure(why)
+
+    def _stored_limits(self) -> Json:
+        """For a node of release 0.6, which resets the limits that a call leaves out."""
+        # After this round trip the topic exists, and the node knows its limits.
+        self.last_place()
+        stored = self._attachment.ask("get-limits", {"state": self._path}, self._deadline())
+        return {name: stored[name] for name in ("bytes", "events", "ageSeconds")}
 
     def _settle(self, astray: Write, write: Write) -> None:
         """Each write to a topic adds an event. So the same one is sent again, and is then made once."""

@@ -53,8 +53,8 @@ public interface Topic<T> extends AutoCloseable {
     CompletionStage<Place> lastPlace();
 
     /**
-     * Replaces the retention of the topic by the three bounds of these settings, on all nodes. What exceeds them is
-     * removed at once. Settings without a bound bring the default back.
+     * Sets the bounds that these settings name, on all nodes. What exceeds them is removed at once. The other bounds
+     * stay as they are; {@link TopicSettings#withDefaultBounds} names all.
      */
     CompletionStage<Void> setRetention(TopicSettings<?> bounds);
 

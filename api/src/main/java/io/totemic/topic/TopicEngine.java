@@ -9,9 +9,8 @@ import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.ReplicationSettings;
-import io.totemic.topic.data.Retention;
+import io.totemic.replicated.StateLimits;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Opens the replicas of topics. */
 @InternalApi
@@ -23,10 +22,7 @@ public interface TopicEngine {
 
     /** What {@link TopicSettings} say. The engine adds its codecs to {@code replication}. */
     record Choices<T>(
-            PayloadCodec<T> codec,
-            Optional<Retention> retention,
-            Duration timeout,
-            ReplicationSettings<?, ?> replication) {}
+            PayloadCodec<T> codec, StateLimits bounds, Duration timeout, ReplicationSettings<?, ?> replication) {}
 
     /** A handle that {@code isShared} goes beside any other, and then has the settings of that one. */
     <T> ReplicatedTopic<T> open(TotemicNode node, String name, Choices<T> choices, boolean isShared);

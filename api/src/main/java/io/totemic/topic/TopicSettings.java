@@ -4,26 +4,26 @@
  */
 package io.totemic.topic;
 
+import static io.totemic.replicated.StateLimits.KEPT;
+
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.StateLimits;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.topic.data.Retention;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * The type of a topic, and how much it retains.
  *
- * <p>The retention belongs to the topic, and is 16 MiB at first. A node that opens the topic with any of the three
- * bounds replaces all three, for all nodes. Settings without a bound leave the retention as it is.
- *
- * <p>A topic of 16 MiB retains less when the nodes are short of memory. One of any other size does not.
+ * <p>The retention belongs to the topic, and is 16 MiB at first. A node that opens the topic sets the bounds that its
+ * settings name, for all nodes. A bound that they do not name stays as it is stored.
  */
 public final class TopicSettings<T> {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -32,17 +32,17 @@ public final class TopicSettings<T> {
             ReplicationSettings.ofInMemory(PayloadCodec.BYTES, PayloadCodec.BYTES);
 
     private final Function<TotemicNode, PayloadCodec<T>> values;
-    private final Optional<Retention> retention;
+    private final StateLimits bounds;
     private final Duration timeout;
     private final ReplicationSettings<?, ?> replication;
 
     private TopicSettings(
             final Function<TotemicNode, PayloadCodec<T>> values,
-            final Optional<Retention> retention,
+            final StateLimits bounds,
             final Duration timeout,
             final ReplicationSettings<?, ?> replication) {
         this.values = values;
-        this.retention = retention;
+        this.bounds = bounds;
         this.timeout = timeout;
         this.replication = replication;
     }
@@ -78,13 +78,13 @@ public final class TopicSettings<T> {
     /** The same with a generic type. */
     public static <T> TopicSettings<T> ofInMemory(final PayloadType<T> values) {
         Objects.requireNonNull(values, "values");
-        return new TopicSettings<>(node -> node.codecOf(values), Optional.empty(), TIMEOUT, IN_MEMORY);
+        return new TopicSettings<>(node -> node.codecOf(values), StateLimits.ALL_KEPT, TIMEOUT, IN_MEMORY);
     }
 
     /** The same with a codec of your own. */
     public static <T> TopicSettings<T> ofInMemory(final PayloadCodec<T> values) {
         Objects.requireNonNull(values, "values");
-        return new TopicSettings<>(node -> values, Optional.empty(), TIMEOUT, IN_MEMORY);
+        return new TopicSettings<>(node -> values, StateLimits.ALL_KEPT, TIMEOUT, IN_MEMORY);
     }
 
     /**
@@ -94,7 +94,7 @@ public final class TopicSettings<T> {
      * @throws IllegalArgumentException unless it is positive
      */
     public TopicSettings<T> withMaxEvents(final int events) {
-        return with(new Retention(events, bounds().bytes(), bounds().ageTicks()));
+        return with(new StateLimits(KEPT, Retention.checkedEvents(events), KEPT));
     }
 
     /**
@@ -103,7 +103,7 @@ public final class TopicSettings<T> {
      * @throws IllegalArgumentException unless it is 200 bytes to 1 GiB
      */
     public TopicSettings<T> withMaxBytes(final long bytes) {
-        return with(new Retention(bounds().events(), bytes, bounds().ageTicks()));
+        return with(new StateLimits(Retention.checkedBytes(bytes), KEPT, KEPT));
     }
 
     /**
@@ -116,40 +116,44 @@ public final class TopicSettings<T> {
         if (age.toSeconds() < 1 || age.compareTo(AGE_MAX) > 0) {
             throw new IllegalArgumentException("maxAge is " + age + ", must be 1 s to " + AGE_MAX.toDays() + " days");
         }
-        return with(new Retention(
-                bounds().events(), bounds().bytes(), (int) age.minusNanos(1).toSeconds() + 1));
+        return with(new StateLimits(KEPT, KEPT, (int) age.minusNanos(1).toSeconds() + 1));
+    }
+
+    /** A copy that names the defaults of all three bounds: 16 MiB, any number of events, and any age. */
+    public TopicSettings<T> withDefaultBounds() {
+        return with(new StateLimits(0, 0, 0));
     }
 
     /** A copy with another time for which a call is repeated before it fails; 30 s by default. */
     public TopicSettings<T> withTimeout(final Duration limit) {
-        return new TopicSettings<>(values, retention, Deadline.checked(limit), replication);
+        return new TopicSettings<>(values, bounds, Deadline.checked(limit), replication);
     }
 
     /** A copy with another behaviour if the latest events may be lost; by default {@code totemic.replicas.new-life}. */
     public TopicSettings<T> withNewLife(final NewLife when) {
-        return new TopicSettings<>(values, retention, timeout, replication.withNewLife(when));
+        return new TopicSettings<>(values, bounds, timeout, replication.withNewLife(when));
     }
 
     /** A copy for a topic that survives the end of all nodes; see {@link ReplicationSettings#durable()}. */
     public TopicSettings<T> durable() {
-        return new TopicSettings<>(values, retention, timeout, replication.durable());
+        return new TopicSettings<>(values, bounds, timeout, replication.durable());
     }
 
     /** The same, with another length of the log; see {@link ReplicationSettings#durable(long)}. */
     public TopicSettings<T> durable(final long logBytes) {
-        return new TopicSettings<>(values, retention, timeout, replication.durable(logBytes));
+        return new TopicSettings<>(values, bounds, timeout, replication.durable(logBytes));
     }
 
-    Retention bounds() {
-        return retention.orElse(Retention.DEFAULT);
+    StateLimits bounds() {
+        return bounds;
     }
 
-    private TopicSettings<T> with(final Retention next) {
-        return new TopicSettings<>(values, Optional.of(next), timeout, replication);
+    private TopicSettings<T> with(final StateLimits named) {
+        return new TopicSettings<>(values, named.over(bounds), timeout, replication);
     }
 
     @InternalApi
     public TopicEngine.Choices<T> on(final TotemicNode node) {
-        return new TopicEngine.Choices<>(values.apply(node), retention, timeout, replication);
+        return new TopicEngine.Choices<>(values.apply(node), bounds, timeout, replication);
     }
 }

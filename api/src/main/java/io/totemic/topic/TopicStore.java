@@ -76,17 +76,17 @@ public interface TopicStore {
         return value;
     }
 
-    /** Throws {@link IllegalArgumentException} if a topic cannot have these limits. */
+    /** Limits that are not named have their defaults. Throws {@link IllegalArgumentException} if no topic can have them. */
     static Retention retentionOf(final StateLimits limits) {
         return new Retention(
-                limits.events() == 0 ? Retention.DEFAULT.events() : limits.events(),
-                limits.bytes() == 0 ? Retention.DEFAULT.bytes() : limits.bytes(),
-                limits.ageSeconds());
+                limits.events() <= 0 ? Retention.DEFAULT.events() : limits.events(),
+                limits.bytes() <= 0 ? Retention.DEFAULT.bytes() : limits.bytes(),
+                Math.max(0, limits.ageSeconds()));
     }
 
     static StateLimits limitsOf(final Retention retention) {
         return new StateLimits(
-                retention.givesWay() ? 0 : retention.bytes(),
+                retention.bytes() == Retention.DEFAULT.bytes() ? 0 : retention.bytes(),
                 retention.events() == Retention.DEFAULT.events() ? 0 : retention.events(),
                 retention.ageTicks());
     }

@@ -123,7 +123,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public CompletionStage<Void> setRetention(final TopicSettings<?> bounds) {
-        return failures.watch(store.setLimits(TopicStore.limitsOf(bounds.bounds())));
+        return failures.watch(store.setLimits(bounds.bounds()));
     }
 
     @Override

@@ -51,10 +51,6 @@ public final class Account implements AutoCloseable {
         return isDurable;
     }
 
-    static boolean givesWay(final Footprint footprint) {
-        return footprint.whenFull().givesWay();
-    }
-
     /** Why the heap has no room for the rest of this state, which a file or another node has; empty if it has. */
     public Optional<String> refusalToGrow() {
         return budget.refusalToGrow(this);
@@ -88,7 +84,7 @@ public final class Account implements AutoCloseable {
         final Footprint before = footprint;
         footprint = now;
         final int moreServing = Boolean.compare(isNowServing, isServing);
-        if (now.heapBytes() != before.heapBytes() || moreServing != 0 || givesWay(now) != givesWay(before)) {
+        if (now.heapBytes() != before.heapBytes() || moreServing != 0) {
             isServing = isNowServing;
             budget.onChanged(group, before, now, moreServing);
         }

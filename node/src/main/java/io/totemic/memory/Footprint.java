@@ -25,15 +25,8 @@ public record Footprint(WhenFull whenFull, long heapBytes, long bytes, long limi
      * @param dropsOldest whether old content gives way within its own limit, so that it is normal to be full
      * @param hasReserve whether it holds only requests, which are refused only beyond a reserve
      * @param advice tells an operator what happens at its own limit, and what helps
-     * @param givesWay whether it also drops old content to make room for other states
      */
-    public record WhenFull(boolean dropsOldest, boolean hasReserve, String advice, boolean givesWay) {
-
-        /** Of a state that does not give way. */
-        public WhenFull(final boolean dropsOldest, final boolean hasReserve, final String advice) {
-            this(dropsOldest, hasReserve, advice, false);
-        }
-    }
+    public record WhenFull(boolean dropsOldest, boolean hasReserve, String advice) {}
 
     /** The state of an application's own state machine. */
     public static Footprint of(final long heapBytes) {

@@ -30,7 +30,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -68,7 +67,7 @@ public final class StateBudget {
     private static final int SPARES_MIN = 16;
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
-    /** The shares are worked out again when the states have changed by this fraction of the budget. */
+    /** The sizes of durable states are noted again when the states have changed by this fraction of the budget. */
     private static final int REVIEW_STEPS = 256;
 
     private static final int NAMED_STATES = 3;
@@ -86,7 +85,6 @@ public final class StateBudget {
     private final StoredSizes storedSizes;
     private final AtomicBoolean isReadingBegun = new AtomicBoolean();
     private final CompletableFuture<Void> storedSizesRead = new CompletableFuture<>();
-    private final Set<Runnable> givingStates = new CopyOnWriteArraySet<>();
     private final Ledger ledger = new Ledger(UNLIMITED);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
@@ -98,7 +96,6 @@ public final class StateBudget {
     private volatile Runnable onNews = () -> {};
     private volatile long sendWindowBytes = UNLIMITED;
     private volatile long limitBytes = UNLIMITED;
-    private volatile long givingShareBytes = UNLIMITED;
 
     /** 0 if the node has no heap of its own. */
     private volatile long heapBytes;
@@ -230,29 +227,11 @@ public final class StateBudget {
         final long otherSmallBytes = accounts.stream()
                 .filter(account -> !account.group().equals(group))
                 .map(Account::footprint)
-                // Topics that have given way have a share of their own, and would take all of the reserve.
-                .filter(size -> size.heapBytes() <= smallBytes
-                        && !size.whenFull().hasReserve()
-                        && !size.whenFull().givesWay())
+                .filter(size ->
+                        size.heapBytes() <= smallBytes && !size.whenFull().hasReserve())
                 .mapToLong(Footprint::heapBytes)
                 .sum();
         return Math.max(room, Shares.ofSmallState(limitBytes, otherSmallBytes));
-    }
-
-    /** The memory that each state which gives way may keep. */
-    public long givingShareBytes() {
-        return givingShareBytes;
-    }
-
-    /** See {@link Shares#small}. */
-    public long smallStateBytes() {
-        return Shares.small(limitBytes);
-    }
-
-    /** Runs the action, on any thread, when {@link #givingShareBytes} has fallen. Returns what ends that. */
-    public Runnable onGivingShareFallen(final Runnable action) {
-        givingStates.add(action);
-        return () -> givingStates.remove(action);
     }
 
     /** Whether lock tables may grow. They always get a sixteenth, so that full maps do not stop elections. */
@@ -442,8 +421,7 @@ public final class StateBudget {
         change(changed -> {
             lockBytes += lockBytesOf(now) - lockBytesOf(before);
             unreviewedBytes += Math.abs(now.heapBytes() - before.heapBytes());
-            isReviewDue |= Account.givesWay(now) != Account.givesWay(before)
-                    || (moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS);
+            isReviewDue |= moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS;
             changed.onReplica(group, now.heapBytes() - before.heapBytes(), moreServing);
         });
     }
@@ -532,12 +510,13 @@ public final class StateBudget {
         final Runnable log;
         final boolean isAnnouncementDue;
         final List<Account> tooLong;
-        final Runnable reviewed;
         synchronized (this) {
             change.accept(ledger);
             isReviewDue |= limitBytes != ledger.limitBytes() || unreviewedBytes > limitBytes / REVIEW_STEPS;
             limitBytes = ledger.limitBytes();
-            reviewed = isReviewDue ? review() : () -> {};
+            if (isReviewDue) {
+                review();
+            }
             // A node that lags behind has not counted about as much again as is under way. So all nodes together send
             // only half of what is free, and a sixteenth for the writes that need no room.
             final long freeBytes = Math.max(0, limitBytes - ledger.usedBytes());
@@ -552,33 +531,15 @@ public final class StateBudget {
         if (isAnnouncementDue) {
             onNews.run();
         }
-        reviewed.run();
         log.run();
     }
 
-    /** Returns what is to be run outside the lock. */
-    private Runnable review() {
+    private void review() {
         isReviewDue = false;
         unreviewedBytes = 0;
-        // Only what serves here is certain, and a wrong figure would remove events for good.
-        final List<Footprint> serving = accounts.stream()
-                .filter(Account::isServing)
-                .map(Account::footprint)
-                .toList();
-        final long firmBytes = emptyBytes
-                + serving.stream()
-                        .filter(size -> !Account.givesWay(size))
-                        .mapToLong(Footprint::heapBytes)
-                        .sum();
-        final long before = givingShareBytes;
-        givingShareBytes = Shares.ofGivingState(
-                limitBytes,
-                firmBytes,
-                serving.stream().filter(Account::givesWay).mapToLong(Footprint::heapBytes));
         if (storedSizesRead.isDone()) {
             storedSizes.note(largeDurableStates(), Shares.small(limitBytes));
         }
-        return givingShareBytes < before ? () -> givingStates.forEach(Runnable::run) : () -> {};
     }
 
     private SortedMap<String, Long> largeDurableStates() {

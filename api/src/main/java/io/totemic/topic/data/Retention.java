@@ -16,21 +16,26 @@ public record Retention(int events, long bytes, int ageTicks) {
     public static final Retention DEFAULT = new Retention(Integer.MAX_VALUE, 16L * 1024 * 1024, 0);
 
     public Retention {
-        if (events < 1) {
-            throw new IllegalArgumentException("maxEvents is " + events + ", must be at least 1");
-        }
-        if (bytes < StoredEvent.OVERHEAD_BYTES || bytes > BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "maxBytes is " + bytes + ", must be " + StoredEvent.OVERHEAD_BYTES + ".." + BYTES_MAX);
-        }
+        checkedEvents(events);
+        checkedBytes(bytes);
         if (ageTicks < 0) {
             throw new IllegalArgumentException("maxAge is " + ageTicks + " s, must not be negative");
         }
     }
 
-    /** Whether the topic retains less when memory is short. It does unless somebody has chosen its size. */
-    public boolean givesWay() {
-        return bytes == DEFAULT.bytes;
+    public static int checkedEvents(final int events) {
+        if (events < 1) {
+            throw new IllegalArgumentException("maxEvents is " + events + ", must be at least 1");
+        }
+        return events;
+    }
+
+    public static long checkedBytes(final long bytes) {
+        if (bytes < StoredEvent.OVERHEAD_BYTES || bytes > BYTES_MAX) {
+            throw new IllegalArgumentException(
+                    "maxBytes is " + bytes + ", must be " + StoredEvent.OVERHEAD_BYTES + ".." + BYTES_MAX);
+        }
+        return bytes;
     }
 
     @Override

@@ -4,6 +4,8 @@
  */
 package io.totemic.daemon.shell;
 
+import static io.totemic.replicated.StateLimits.KEPT;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
@@ -16,18 +18,19 @@ import io.totemic.replicated.StateLimits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows or replaces the limits that are stored with a map, a queue or a topic. */
+/** Shows or changes the limits that are stored with a map, a queue or a topic. */
 @Command(
         name = "limit",
         description = {
             "Show or set how large a map or queue may grow, or what a topic retains.",
-            "The options replace all stored limits, so one that is left out has its default again."
+            "A limit that is left out stays as it is."
         })
 public final class LimitCommand extends EntryCommand {
     @Option(names = "--kind", paramLabel = "KIND", description = "What MAP names: map (the default), queue or topic.")
@@ -45,6 +48,9 @@ public final class LimitCommand extends EntryCommand {
     @Option(names = "--default", description = "Remove all stored limits.")
     private boolean isDefault;
 
+    @Option(names = "--accept-data-loss", description = "Events beyond the new limits of a topic are lost at once.")
+    private boolean isAccepted;
+
     /** Null if the limits are only shown. */
     private StateLimits wanted;
 
@@ -60,11 +66,15 @@ public final class LimitCommand extends EntryCommand {
         if (isDefault && hasLimits) {
             throw new IllegalArgumentException("give either --default or limits");
         }
-        if (isDefault || hasLimits) {
+        final boolean isLossless = !isAccepted && kind.equals("topic");
+        if (isDefault) {
+            wanted = new StateLimits(0, 0, 0, isLossless);
+        } else if (hasLimits) {
             wanted = new StateLimits(
-                    size == null ? 0 : amountOf("--size", size, "4MiB", text -> text.getBytes("it")),
-                    events == null ? 0 : amountOf("--events", events.toString(), "1000", text -> text.getLong("it")),
-                    age == null ? 0 : amountOf("--age", age, "7d", text -> text.getDuration("it", TimeUnit.SECONDS)));
+                    size == null ? KEPT : amountOf("--size", size, "4MiB", text -> text.getBytes("it")),
+                    events == null ? KEPT : amountOf("--events", events.toString(), "1000", text -> text.getLong("it")),
+                    age == null ? KEPT : amountOf("--age", age, "7d", text -> text.getDuration("it", TimeUnit.SECONDS)),
+                    isLossless);
         }
         return super.prepare(builder);
     }
@@ -93,7 +103,9 @@ public final class LimitCommand extends EntryCommand {
         if (wanted != null) {
             await(client.setLimits(state, wanted));
         }
-        print(state + ": " + describe(wanted == null ? await(client.limitsOf(state)) : wanted));
+        print(state + ": "
+                + describe(
+                        Objects.requireNonNullElse(wanted, StateLimits.ALL_KEPT).over(await(client.limitsOf(state)))));
         return ExitStatus.OK;
     }
 

@@ -107,9 +107,13 @@ final class EntryCommandTest {
         assertThat(shell.run("data limit small --size 1MiB").status()).isZero();
         map.put("a", "x".repeat(100_000)).toCompletableFuture().join();
 
-        assertThat(shell.run("data limit small --kind topic --events 1 --age 7d")
+        assertThat(shell.run("data limit small --kind topic --events 1").errors())
+                .contains("would remove 1 of 2 events", "--accept-data-loss");
+        assertThat(shell.run("data limit small --kind topic --events 1 --accept-data-loss")
                         .status())
                 .isZero();
+        assertThat(shell.run("data limit small --kind topic --age 7d").output())
+                .isEqualTo("topic small: the default size, at most 1 events, each for 604800 s\n");
         assertThat(shell.client
                         .limitsOf(StateName.parse("topic/small"))
                         .toCompletableFuture()

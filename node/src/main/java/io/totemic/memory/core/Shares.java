@@ -4,8 +4,6 @@
  */
 package io.totemic.memory.core;
 
-import java.util.stream.LongStream;
-
 /**
  * How the budget is shared, so that no state starves the others. Source: {@code
  * docs/decisions/0140-states-share-the-budget.md}.
@@ -27,22 +25,5 @@ public final class Shares {
     /** The size to which a small state may grow in a full cluster, beside other small states of this total size. */
     public static long ofSmallState(final long budget, final long otherSmallBytes) {
         return Math.min(small(budget), reserve(budget) - otherSmallBytes);
-    }
-
-    /**
-     * The size that each state which gives way may have. Together they keep the use of the budget below the warning,
-     * but never get less than an eighth. What the smaller ones do not need is divided equally among the others.
-     *
-     * @param firmBytes what all other states need
-     */
-    public static long ofGivingState(final long budget, final long firmBytes, final LongStream sizes) {
-        final long[] ascending = sizes.sorted().toArray();
-        long left = Math.max(budget / 8, budget / 4 * 3 - firmBytes);
-        int sharers = ascending.length;
-        for (int i = 0; sharers > 1 && ascending[i] <= left / sharers; i++) {
-            left -= ascending[i];
-            sharers--;
-        }
-        return left / Math.max(1, sharers);
     }
 }

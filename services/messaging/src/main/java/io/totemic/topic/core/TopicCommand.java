@@ -5,12 +5,8 @@
 package io.totemic.topic.core;
 
 import io.totemic.map.data.Bytes;
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.engine.core.Demanding;
-import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.topic.data.Retention;
-import java.util.function.Predicate;
 
 /** What is sent to the replicas of a topic. */
 public sealed interface TopicCommand {
@@ -19,30 +15,20 @@ public sealed interface TopicCommand {
      *
      * @param roomBytes the size to which the budget lets the topic grow, as the sender sees it
      * @param confirmed how far the log was confirmed at the first attempt; {@link Place#NONE} beside an older build
-     * @param keepBytes makes the command a {@link Trim} too, unless it is {@link #KEEP_ALL}
+     * @param keepBytes makes the command a {@link Trim} too, unless it is {@link #KEEP_ALL}. Only releases 0.5 and
+     *     0.6 send another value
      */
-    record Publish(Bytes key, Bytes value, long roomBytes, Place confirmed, long keepBytes)
-            implements TopicCommand, Demanding {
+    record Publish(Bytes key, Bytes value, long roomBytes, Place confirmed, long keepBytes) implements TopicCommand {
 
         public static final long KEEP_ALL = Long.MAX_VALUE;
 
         public Publish(final Bytes key, final Bytes value, final long roomBytes, final Place confirmed) {
             this(key, value, roomBytes, confirmed, KEEP_ALL);
         }
-
-        @Override
-        public boolean isReadableWith(final Predicate<Capability> ringHas) {
-            return keepBytes == KEEP_ALL || Upkeep.isKnownTo(ringHas);
-        }
     }
 
-    /** Memory is short, so a topic that gives way keeps only so much. */
-    record Trim(long keepBytes) implements TopicCommand, Demanding {
-        @Override
-        public boolean isReadableWith(final Predicate<Capability> ringHas) {
-            return Upkeep.isKnownTo(ringHas);
-        }
-    }
+    /** Releases 0.5 and 0.6 shorten a topic of the default size when memory is short. Stored logs have this too. */
+    record Trim(long keepBytes) implements TopicCommand {}
 
     record Configure(Retention retention) implements TopicCommand {}
 

@@ -84,6 +84,11 @@ public record TopicState(
         return place.compareTo(last) > 0 && !place.equals(Page.justAfter(last));
     }
 
+    /** How many events this retention would remove at once. */
+    public long eventsBeyond(final Retention next) {
+        return log.within(next, tick).removed() - log.removed();
+    }
+
     public boolean tracksConfirmed() {
         return !confirmed.equals(Place.NONE);
     }
@@ -106,8 +111,10 @@ public record TopicState(
         }
         if (command instanceof TopicCommand.Configure configure) {
             final Retention next = configure.retention();
-            return new TopicState(log.within(next, tick), Optional.of(next), tick, agreedAt, place, confirmed, starts)
-                    .accepted();
+            final EventLog kept = log.within(next, tick);
+            return new Outcome(
+                    new TopicState(kept, Optional.of(next), tick, agreedAt, place, confirmed, starts),
+                    new TopicResult.Configured(kept.end(), retention(), next));
         }
         if (command instanceof TopicCommand.Tick next) {
             return next.number() == tick + 1
@@ -128,7 +135,7 @@ public record TopicState(
 
     /** A size may have been chosen since the sender looked. */
     private EventLog trimmed(final EventLog events, final long keepBytes) {
-        return retention().givesWay() ? events.trimmedTo(keepBytes) : events;
+        return retention().bytes() == Retention.DEFAULT.bytes() ? events.trimmedTo(keepBytes) : events;
     }
 
     private Outcome publish(final TopicCommand.Publish command, final Place place) {

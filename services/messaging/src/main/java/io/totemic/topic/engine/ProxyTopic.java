@@ -56,12 +56,12 @@ public final class ProxyTopic implements TopicStore, OpenState {
     private final NodeServices services;
     private final TopicEngine.Choices<?> settings;
     private final ShownValues values = new ShownValues();
-    private final Optional<Retention> wanted;
+    private final StateLimits wanted;
     private final List<Runnable> followers = new CopyOnWriteArrayList<>();
     private final CompletableFuture<Void> hasServed = new CompletableFuture<>();
     private final AtomicBoolean isWakeDue = new AtomicBoolean();
     private final ReplicatedService<TopicState, TopicCommand, TopicResult> replica;
-    private final GivingWay givingWay;
+    private final RetentionChanges retention;
 
     /** The last state with which the replica has served, or null. Any other may have events that a merge undoes. */
     private volatile TopicState served;
@@ -74,7 +74,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
         this.group = group;
         services = NodeServices.of(node);
         this.settings = settings;
-        wanted = settings.retention();
+        wanted = settings.bounds();
         final var type = new ReplicatedType<>(
                 group,
                 new TopicMachine(services.budget(), values),
@@ -85,8 +85,8 @@ public final class ProxyTopic implements TopicStore, OpenState {
         // The actor may report a state before the field is set.
         synchronized (this) {
             replica = new ReplicatedService<>(node, type, this::onObserved);
-            givingWay = new GivingWay(services.budget(), group, replica);
-            wanted.ifPresent(this::configure);
+            retention = new RetentionChanges(replica);
+            configure();
         }
         whenStopped().thenRun(this::tellFollowers);
     }
@@ -125,24 +125,29 @@ public final class ProxyTopic implements TopicStore, OpenState {
         wasServing = true;
         served = state;
         configureIfDue();
-        givingWay.trimIfDue();
         return isNews;
     }
 
     private void report(final TopicState state) {
         if (served == null) {
-            wanted.filter(own -> own.bytes() != Retention.DEFAULT.bytes())
-                    .ifPresent(own -> services.budget().checkLimit(group, own.bytes()));
-        } else if (wanted.isPresent()
-                && wanted.equals(served.configured())
+            if (wanted.bytes() > 0 && wanted.bytes() != Retention.DEFAULT.bytes()) {
+                services.budget().checkLimit(group, wanted.bytes());
+            }
+        } else if (!state.retention().equals(served.retention())
                 && state.configured().isPresent()
-                && !wanted.equals(state.configured())) {
+                && hasWantedBounds(served)
+                && !hasWantedBounds(state)) {
             REPLICA.warn(
-                    "{}: another node has changed the retention from {} to {}. Give all nodes the same TopicSettings",
+                    "{}: the retention was changed from {} to {}, but the TopicSettings of this node will change it"
+                            + " back at its next start. Name the same bounds everywhere",
                     group,
-                    wanted.get(),
+                    served.retention(),
                     state.retention());
         }
+    }
+
+    private boolean hasWantedBounds(final TopicState state) {
+        return RetentionChanges.applied(wanted, state.retention()).equals(state.retention());
     }
 
     /** Only once, so that nodes with different settings do not take turns; and again if the state was lost. */
@@ -150,19 +155,28 @@ public final class ProxyTopic implements TopicStore, OpenState {
         if (wasServing
                 && !isConfiguring
                 && (!hasConfigured || served.configured().isEmpty())) {
-            wanted.ifPresent(this::configure);
+            configure();
         }
     }
 
-    private void configure(final Retention retention) {
-        isConfiguring = true;
-        replica.submit(Draft.of(new TopicCommand.Configure(retention)), this::onConfigured);
+    private void configure() {
+        if (!wanted.equals(StateLimits.ALL_KEPT)) {
+            submit(new RetentionChanges.Change(wanted));
+        }
     }
 
-    private synchronized void onConfigured(final ReplicatedStateMachine.Answer<TopicResult> answer) {
+    private void submit(final RetentionChanges.Change change) {
+        isConfiguring = true;
+        replica.submit(change.draft(), answer -> onConfigured(change, answer));
+    }
+
+    private synchronized void onConfigured(
+            final RetentionChanges.Change change, final ReplicatedStateMachine.Answer<TopicResult> answer) {
         isConfiguring = false;
         hasConfigured = answer instanceof ReplicatedStateMachine.Done<TopicResult>;
-        if (!hasConfigured && !(answer instanceof ReplicatedStateMachine.Refused<TopicResult>)) {
+        if (answer instanceof ReplicatedStateMachine.Done<TopicResult> done && change.needsRepair(done.result())) {
+            submit(change);
+        } else if (!hasConfigured && !(answer instanceof ReplicatedStateMachine.Refused<TopicResult>)) {
             configureIfDue();
         }
     }
@@ -216,8 +230,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
                             key,
                             value,
                             roomBytes,
-                            now.capabilities().has(Capability.CONFIRMED_EVENTS) ? confirmed.get() : Place.NONE,
-                            givingWay.keepBytesOf(now, roomBytes));
+                            now.capabilities().has(Capability.CONFIRMED_EVENTS) ? confirmed.get() : Place.NONE);
                 },
                 guest);
     }
@@ -246,8 +259,7 @@ public final class ProxyTopic implements TopicStore, OpenState {
 
     @Override
     public CompletionStage<Void> setLimits(final StateLimits limits) {
-        return replica.execute(Draft.of(new TopicCommand.Configure(TopicStore.retentionOf(limits))))
-                .thenAccept(done -> {});
+        return retention.change(limits);
     }
 
     @Override

@@ -162,6 +162,8 @@ final class TopicCodecs {
         if (result instanceof TopicResult.Accepted accepted) {
             out.write(ACCEPTED);
             writePlace(accepted.end(), out);
+        } else if (result instanceof TopicResult.Configured configured) {
+            writeResult(new TopicResult.Accepted(configured.end()), out);
         } else if (result instanceof TopicResult.Full full) {
             out.write(FULL);
             out.writeLong(full.bytes());

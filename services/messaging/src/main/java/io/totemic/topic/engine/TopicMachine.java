@@ -31,7 +31,6 @@ final class TopicMachine
 
     private static final Footprint.WhenFull WHEN_FULL =
             new Footprint.WhenFull(true, false, "the oldest events are removed");
-    private static final Footprint.WhenFull GIVING_WAY = new Footprint.WhenFull(true, false, WHEN_FULL.advice(), true);
 
     private final StateBudget budget;
     private final ShownValues values;
@@ -83,7 +82,7 @@ final class TopicMachine
     public Footprint footprintOf(final TopicState state) {
         final EventLog log = state.log();
         return new Footprint(
-                state.retention().givesWay() ? GIVING_WAY : WHEN_FULL,
+                WHEN_FULL,
                 log.bytes() + budget.bytesOf(log.padding()),
                 log.bytes(),
                 state.retention().bytes(),

@@ -55,6 +55,16 @@ final class TopicStateTest {
     }
 
     @Test
+    void shouldReplayTheTrimsOfEarlierReleasesOnlyAtTheDefaultSize() {
+        publish("a", "b", "c");
+        apply(new TopicCommand.Trim(402));
+        assertThat(read(ORIGIN, "")).containsExactly("gap", "b", "c");
+        apply(new TopicCommand.Configure(new Retention(9, 9_000, 0)));
+        apply(new TopicCommand.Trim(201));
+        assertThat(read(ORIGIN, "")).containsExactly("gap", "b", "c");
+    }
+
+    @Test
     void shouldCountEachTickOnceAndNeedNoneWhenEmpty() {
         apply(new TopicCommand.Configure(new Retention(9, 9_000, 1)));
         publish("a");

@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 /**
  * Nodes and clients publish to a topic and subscribe to it under faults. {@link TopicLedger} checks what they see. The
  * seed chooses the retention, and whether the topic is durable, survives in memory, or is lost again and again. With
- * every fifth seed, a topic of the default size must give way to a small budget.
+ * every fifth seed, the budget is small, and the topic must refuse events and keep those that it has.
  */
 final class TopicHistory implements History {
     private static final String NAME = "events";
@@ -52,7 +52,7 @@ final class TopicHistory implements History {
     /** One step in this many brings a fault of a client. */
     private static final int FAULTY = 200;
 
-    /** Leaves a topic that gives way 54 kB, and never less than an eighth of this. */
+    /** Leaves the topic about 94 kB. */
     private static final long SMALL_BUDGET_BYTES = 160_000;
 
     private enum Storage {
@@ -66,7 +66,7 @@ final class TopicHistory implements History {
     private final ClientFaults clientFaults;
     private final Storage storage;
     private final Retention retention;
-    private final boolean givesWay;
+    private final boolean hasSmallBudget;
     private final TopicLedger ledger;
     private final NodeSet keeper;
     private final Map<NodeId, TopicUser> onNodes = new TreeMap<>();
@@ -85,19 +85,9 @@ final class TopicHistory implements History {
                 random.nextInt(3) == 0 ? random.nextInt(1, 100) : Integer.MAX_VALUE,
                 random.nextInt(3) == 0 ? random.nextLong(1_000, 30_000) : Retention.DEFAULT.bytes(),
                 random.nextInt(3) == 0 ? random.nextInt(1, 6) : 0);
-        givesWay = retention.givesWay() && Math.floorMod(cluster.seed(), 5) == 0;
-        ledger = givesWay
-                ? new TopicLedger(
-                        cluster::now,
-                        withBytes(SMALL_BUDGET_BYTES / 8),
-                        withBytes(SMALL_BUDGET_BYTES / 8 * 3),
-                        storage == Storage.LOSSY)
-                : new TopicLedger(cluster::now, retention, retention, storage == Storage.LOSSY);
+        hasSmallBudget = Math.floorMod(cluster.seed(), 5) == 0;
+        ledger = new TopicLedger(cluster::now, retention, storage == Storage.LOSSY);
         keeper = storage == Storage.LOSSY ? NodeSet.EMPTY : SimulatedCluster.nodes(anyNode());
-    }
-
-    private Retention withBytes(final long bytes) {
-        return new Retention(retention.events(), bytes, retention.ageTicks());
     }
 
     @Override
@@ -121,7 +111,7 @@ final class TopicHistory implements History {
         keeper.forEach(node -> cluster.keepOn(node.value()));
         cluster.openOnEach(node -> {
             knowing.remove(node.self());
-            if (givesWay) {
+            if (hasSmallBudget) {
                 ledger.count("starts with a small budget");
                 NodeServices.of(node).budget().limitTo(SMALL_BUDGET_BYTES);
             }

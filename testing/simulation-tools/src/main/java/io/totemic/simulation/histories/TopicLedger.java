@@ -44,7 +44,6 @@ final class TopicLedger {
 
     private final Supplier<Duration> clock;
     private final Retention retention;
-    private final Retention most;
     private final boolean mayLose;
     private final Map<Long, Publication> calls = new TreeMap<>();
     private final Map<Long, Place> places = new TreeMap<>();
@@ -56,10 +55,8 @@ final class TopicLedger {
     private final Map<String, String> firstMistakes = new LinkedHashMap<>();
     private Place lastConfirmed = Place.NONE;
 
-    /** The topic must keep what {@code retention} allows, and nothing beyond {@code most}. */
-    TopicLedger(
-            final Supplier<Duration> clock, final Retention retention, final Retention most, final boolean mayLose) {
-        this.most = most;
+    /** The topic must keep what {@code retention} allows, and nothing more. */
+    TopicLedger(final Supplier<Duration> clock, final Retention retention, final boolean mayLose) {
         this.clock = clock;
         this.retention = retention;
         this.mayLose = mayLose;
@@ -146,8 +143,8 @@ final class TopicLedger {
         final long bytes =
                 retained.stream().mapToLong(place -> bytesOf(log.get(place))).sum();
         check(
-                retained.size() <= most.events() && bytes <= most.bytes(),
-                () -> "Bounds: " + retained.size() + " events of " + bytes + " bytes exceed " + most);
+                retained.size() <= retention.events() && bytes <= retention.bytes(),
+                () -> "Bounds: " + retained.size() + " events of " + bytes + " bytes exceed " + retention);
     }
 
     void checkSubscribers() {

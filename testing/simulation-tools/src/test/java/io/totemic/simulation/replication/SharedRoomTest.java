@@ -46,7 +46,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 
-/** Three keepers with a small budget: what takes the room, who gives way, and what limits clients can store. */
+/** Three keepers with a small budget: what takes the room, and what limits clients can store. */
 @Tag("full")
 @Tag("virtual")
 final class SharedRoomTest {
@@ -116,47 +116,16 @@ final class SharedRoomTest {
     }
 
     @SimulatedTest(seeds = 1)
-    void shouldLetTopicsGiveWayToEachOtherAndToAMap(final SimulatedCluster given) {
+    void shouldKeepTheEventsOfATopicAndRefuseWhatNeedsMoreRoom(final SimulatedCluster given) {
         start(given);
-        assertThat(publish("quiet", 2)).isEmpty();
-        for (final String name : List.of("a", "b", "c")) {
-            assertThat(publish(name, 70)).isEmpty();
-        }
-        assertThat(List.of(eventsOf("a"), eventsOf("b"), eventsOf("c")))
-                .allSatisfy(events -> assertThat(events).isBetween(21L, 24L));
-        assertThat(cluster.totemic(1).replicas().budget().isNearlyFull()).isFalse();
+        assertThat(publish("orders", 50)).isEmpty();
 
         final SharedMap<Integer, String> map = client.map("stock", Integer.class, String.class);
-        assertThat(repeat(70, i -> map.put(i, VALUE))).isEmpty();
-
-        assertThat(eventsOf("a")).isBetween(3L, 4L);
-        assertThat(eventsOf("quiet")).isEqualTo(2);
-    }
-
-    @SimulatedTest(seeds = 1)
-    void shouldLeaveTheReserveToSmallStatesBesideManyTopicsThatHaveGivenWay(final SimulatedCluster given) {
-        start(given);
-        for (int topic = 0; topic < 10; topic++) {
-            assertThat(publish("topic " + topic, 3)).isEmpty();
-        }
-        final SharedMap<Integer, String> large = client.map("stock", Integer.class, String.class);
-        assertThat(repeat(110, i -> large.put(i, VALUE))).contains("FULL");
-
+        assertThat(repeat(70, i -> map.put(i, VALUE))).contains("FULL", "topic orders (2 MiB)");
+        assertThat(eventsOf("orders")).isEqualTo(50);
+        assertThat(publish("orders", 5)).contains("FULL", StateLimits.COMMAND);
         assertThat(refusalOf(client.map("flags", String.class, String.class).put("key", "x".repeat(1_000))))
                 .isEmpty();
-    }
-
-    @SimulatedTest(seeds = 1)
-    void shouldTrimFullTopicsOnlyWhenTheLastNodeIsUpgraded(final SimulatedCluster given) {
-        start(given.act(new Action.Build(NodeId.of(3), OLDER)));
-        assertThat(publish("a", 50)).isEmpty();
-        assertThat(publish("b", 60)).contains("FULL", "topic a (2 MiB)");
-        assertThat(eventsOf("a")).isEqualTo(50);
-
-        restartWith(3, Capabilities.OWN);
-
-        assertThat(eventsOf("a")).isBetween(35L, 39L);
-        assertThat(publish("b", 10)).isEmpty();
     }
 
     @SimulatedTest(seeds = 1)
@@ -165,7 +134,7 @@ final class SharedRoomTest {
         publish("chosen", 1);
         cluster.await(state(2, TopicStore.KIND, "chosen").setLimits(StateLimits.ofBytes(BUDGET / 8 * 7)), A_WHILE);
         publish("chosen", 79);
-        assertThat(publish("other", 30)).isEmpty();
+        assertThat(publish("other", 30)).contains("FULL");
         assertThat(eventsOf("chosen")).isEqualTo(80);
 
         cluster.await(state(2, TopicStore.KIND, "chosen").setLimits(new StateLimits(0, 5, 0)), A_WHILE);
@@ -179,6 +148,8 @@ final class SharedRoomTest {
         start(given);
         final SharedMap<String, String> settings = client.map("settings", String.class, String.class);
         cluster.await(settings.put("a", "b"), A_WHILE);
+        publish("events", 1);
+        cluster.await(state(1, TopicStore.KIND, "events").setLimits(new StateLimits(0, 10, 0)), A_WHILE);
         publish("events", 30);
         final WorkQueue<String> exports = client.queue("exports", String.class);
 

@@ -24,6 +24,7 @@ import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
+import io.totemic.topic.TopicSettings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -53,6 +54,10 @@ public final class HangingClients {
     private static final int TOPICS = 8;
     private static final int EVENTS = 100;
     private static final int EVENT_BYTES = 200_000;
+
+    /** All topics together leave room for the map and the queue. */
+    private static final long TOPIC_BYTES = 2L << 20;
+
     private static final int ENTRIES = 100;
     private static final int ENTRY_BYTES = 300_000;
     private static final int REWRITES = 8;
@@ -153,6 +158,8 @@ public final class HangingClients {
 
     private long publish() {
         for (int number = 0; number < TOPICS; number++) {
+            join(topic(healthy, number)
+                    .setRetention(TopicSettings.of(byte[].class).withMaxBytes(TOPIC_BYTES)));
             topic(hung, number).subscribe(From.oldest(), "", (place, key, value) -> new CompletableFuture<>().join());
             for (int event = 0; event < EVENTS; event++) {
                 lastEvents.put(number, join(topic(healthy, number).publish("key", new byte[EVENT_BYTES])));
