@@ -17,7 +17,10 @@ class KnownStatesTest(KeeperTest):
 
         self.intercept(self.client, as_restored)
         with self.assertLogs("totemic", "WARNING") as logged:
+            # The first move may have begun before the answers were changed.
             self.move()
+            if not logged.output:
+                self.move()
         self.assertIn("now cluster another", logged.output[0])
 
     def test_a_destroyed_map_comes_back_only_for_a_new_object(self) -> None:
