@@ -36,6 +36,7 @@ public final class Activities {
     private final Set<Activity> all = new LinkedHashSet<>();
     private int pruneAt = PRUNED_FROM;
     private volatile boolean isStopping;
+    private volatile boolean hasFramework;
     private volatile JobObserver observer = JobObserver.NONE;
 
     /** {@code stop} may be called more than once, and completes when the application's code has returned. */
@@ -75,6 +76,11 @@ public final class Activities {
         return isStopping;
     }
 
+    /** Whether a framework decides when these activities stop. */
+    public boolean hasFramework() {
+        return hasFramework;
+    }
+
     public JobObserver observer() {
         return observer;
     }
@@ -82,6 +88,7 @@ public final class Activities {
     /** A framework has started with this node or client, which may have served an earlier one. */
     public void onStarted(final JobObserver other) {
         isStopping = false;
+        hasFramework = true;
         observer = other;
     }
 }

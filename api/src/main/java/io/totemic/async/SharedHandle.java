@@ -8,6 +8,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /**
@@ -45,8 +46,28 @@ public final class SharedHandle {
         listeners.remove(gate);
     }
 
+    public SharedHandle() {
+        this("", "", new Activities());
+    }
+
+    private long holders;
+    private volatile BooleanSupplier isUseless = () -> false;
+
+    /** While this is true, nobody has any use for the handle. */
+    public void closeAtOnceIf(final BooleanSupplier condition) {
+        isUseless = condition;
+    }
+
+    /** One caller is done with the handle. {@code close} runs if that was the last one. */
+    public synchronized void release(final Runnable close) {
+        if (--holders <= 0 || isUseless.getAsBoolean()) {
+            close.run();
+        }
+    }
+
     /** A further caller has been given the handle. */
     public synchronized void onGivenOut() {
+        holders++;
         isGivenOutAfterListener |= !listeners.isEmpty();
     }
 

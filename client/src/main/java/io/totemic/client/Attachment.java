@@ -80,6 +80,7 @@ final class Attachment {
     private volatile boolean isServing;
     private Heartbeats heartbeats;
     private Exchange opening;
+    private CompletableFuture<Void> closingAtExit = CompletableFuture.completedFuture(null);
     private int server;
     private int failedOpenings;
 
@@ -333,13 +334,24 @@ final class Attachment {
         return left;
     }
 
+    /**
+     * Ends the session, and completes when a node has been told. The next one is opened a moment later, when a JVM
+     * without other hooks has ended, so that it is granted no lock in vain.
+     */
+    CompletableFuture<Void> leaveAtExit() {
+        final Session last = leave("the JVM is exiting");
+        last.leaveForGood();
+        closingAtExit = last.closed;
+        return last.closed.thenRun(() -> loop.after(PAUSE.multipliedBy(3), this::open));
+    }
+
     /** Completes when the node has been told, which waits for the holders of locks. */
     CompletableFuture<Void> close() {
         isClosed = true;
         final Session last = session;
         if (last == null) {
             opening.giveUp(TotemicClient.CLOSED);
-            return CompletableFuture.completedFuture(null);
+            return closingAtExit;
         }
         leave(TotemicClient.CLOSED).leaveForGood();
         return last.closed;

@@ -168,11 +168,12 @@ public final class ClientBuilder {
         final List<ServerUrl> shuffled = new ArrayList<>(servers);
         Collections.shuffle(shuffled);
         return new TotemicClient(
-                new HttpTransport(shuffled, token, Optional.ofNullable(tls), Addresses::shuffled),
-                new SessionWish(name == null ? nameOfProcess() : name, sessionTimeout),
-                timeout,
-                createsMaps,
-                prefix);
+                        new HttpTransport(shuffled, token, Optional.ofNullable(tls), Addresses::shuffled),
+                        new SessionWish(name == null ? nameOfProcess() : name, sessionTimeout),
+                        timeout,
+                        createsMaps,
+                        prefix)
+                .withExitHook();
     }
 
     /** Asking the JDK for the name of the host would wait for a name server. */

@@ -34,20 +34,26 @@ public final class Handles {
             final List<?> types,
             final Predicate<S> isClosed,
             final Supplier<S> opener) {
-        byGroup.values().removeIf(open -> open.isClosed.getAsBoolean());
-        final Handle open = byGroup.computeIfAbsent(kind.checkedGroupOf(name), absent -> {
-            final S opened = opener.get();
-            return new Handle(types, opened, () -> isClosed.test(opened));
-        });
-        if (!boxed(open.types).equals(boxed(types))) {
-            throw new IllegalArgumentException(
-                    kind.noun() + " " + name + " is open with " + open.types + ", not " + types);
+        final String group = kind.checkedGroupOf(name);
+        final Handle known = byGroup.get(group);
+        final boolean fits = known != null && boxed(known.types).equals(boxed(types));
+        if (fits) {
+            // This comes first, because the last holder may be closing the handle just now.
+            sharingOf(known.typed).onGivenOut();
         }
-        sharingOf(open.typed).onGivenOut();
-        return (S) open.typed;
+        byGroup.values().removeIf(open -> open.isClosed.getAsBoolean());
+        if (!byGroup.containsKey(group)) {
+            final S opened = opener.get();
+            sharingOf(opened).onGivenOut();
+            byGroup.put(group, new Handle(types, opened, () -> isClosed.test(opened)));
+        } else if (!fits) {
+            throw new IllegalArgumentException(
+                    kind.noun() + " " + name + " is open with " + known.types + ", not " + types);
+        }
+        return (S) byGroup.get(group).typed;
     }
 
-    private static SharedHandle sharingOf(final Object typed) {
+    static SharedHandle sharingOf(final Object typed) {
         if (typed instanceof TypedMap<?, ?> map) {
             return map.sharing();
         }

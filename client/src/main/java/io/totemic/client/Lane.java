@@ -515,6 +515,10 @@ final class Lane {
         }
     }
 
+    boolean hasWrites() {
+        return queue.stream().anyMatch(call -> call.kind == Kind.WRITE);
+    }
+
     /** Refuses new calls. Completes when the pending ones are over, for which they have so much time. */
     CompletableFuture<Void> close(final String why, final Duration drain) {
         closedBecause = why;

@@ -52,6 +52,7 @@ final class StateCalls {
     /** The same when this handle has last stored its limits, and what stores them again. */
     private volatile int limitedIn = NEVER;
 
+    private volatile boolean isGone;
     private volatile Runnable limitAgain = () -> {};
     private volatile Optional<Answer.NotDone> refusal = Optional.empty();
     private volatile Runnable onSession = () -> {};
@@ -117,10 +118,18 @@ final class StateCalls {
             attachment.known.onExists(state);
         }
         refusal = Optional.empty();
+        isGone = false;
+    }
+
+    private void onRefused(final Answer.NotDone answer) {
+        if (Refusal.NO_SUCH_STATE.name().equals(answer.code())) {
+            isGone = true;
+        }
     }
 
     /** A node has refused a consumer or a subscriber, which goes on trying. */
     void onListenerRefused(final Answer.NotDone answer) {
+        onRefused(answer);
         if (answer.reason() == Reason.REFUSED || answer.reason() == Reason.FULL) {
             refusal = Optional.of(answer);
         }
@@ -143,6 +152,7 @@ final class StateCalls {
         final CompletableFuture<Lane.Result> sent = lane.add(kind, bytes, terms, draft);
         final CompletableFuture<T> done = sent.thenApply(result -> {
             if (result.answer() instanceof Answer.NotDone notDone) {
+                onRefused(notDone);
                 throw new NotDoneException(notDone.reason(), notDone.explanation());
             }
             onExists();
@@ -242,6 +252,16 @@ final class StateCalls {
 
     Subscription watch(final ClientWatches.Request request, final ClientWatches.Follower follower) {
         return isClosed() ? () -> {} : watches.add(new ClientWatches.Watch(this, request, follower));
+    }
+
+    /** Called by the loop. */
+    boolean hasPendingWrites() {
+        return lanes.stream().anyMatch(Lane::hasWrites);
+    }
+
+    /** Whether the state was destroyed, so that only a new handle helps. */
+    boolean isGone() {
+        return isGone;
     }
 
     boolean isClosed() {

@@ -131,6 +131,8 @@ public final class TotemicClient implements Coordinator {
         }
     }
 
+    final ExitHook exitHook;
+
     private final Loop loop;
     private final Attachment attachment;
     private final ClientLocks locks;
@@ -166,6 +168,8 @@ public final class TotemicClient implements Coordinator {
         questions = new Lane(loop, attachment);
         locks = new ClientLocks(loop, attachment);
         watches = new ClientWatches(loop, attachment);
+        exitHook = new ExitHook(
+                loop, attachment, activities, () -> undrained.stream().anyMatch(StateCalls::hasPendingWrites));
         loop.run(attachment::open);
     }
 
@@ -198,6 +202,12 @@ public final class TotemicClient implements Coordinator {
             final Transport transport, final String name, final Duration sessionTimeout, final NamePrefix prefix) {
         final var wish = new SessionWish(Limits.checkedName(name), Limits.checkedSessionTimeout(sessionTimeout));
         return new TotemicClient(transport, wish, ClientBuilder.TIMEOUT, true, prefix);
+    }
+
+    /** Only for a client in real time. */
+    TotemicClient withExitHook() {
+        exitHook.register(closed);
+        return this;
     }
 
     /** Waits for the first session, or closes the client and throws. */
@@ -411,6 +421,7 @@ public final class TotemicClient implements Coordinator {
                 .toArray(CompletableFuture<?>[]::new));
         final var calls = new StateCalls(loop, attachment, watches, state, timeout, createsStates, earlier);
         final S opened = typed.apply(calls);
+        Handles.sharingOf(opened).closeAtOnceIf(calls::isGone);
         undrained.add(calls);
         final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
         return opened;
