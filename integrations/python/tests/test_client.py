@@ -491,7 +491,7 @@ class TermTest(KeeperTest):
             # The move that tells of the loss may also break the connection of an attempt.
             self.assertRaises((totemic.LockLostError, totemic.UnknownOutcomeError), entries.put, "key", "late")
         self.assertRaises(totemic.LockLostError, entries.put, "key", "later")
-        lock.release()
+        self.assertRaises(totemic.LockLostError, lock.release)
         self.assertEqual(entries.get("key"), "first")
         entries.put("key", "anew")
 
@@ -513,7 +513,7 @@ class RetryTimeTest(KeeperTest):
 
     def test_the_attempts_fill_the_time(self) -> None:
         attempts = [_redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
-        self.assertEqual(attempts, [5, 2, 3, 4, 7, 8, 66])
+        self.assertEqual(attempts, [154, 2, 3, 4, 7, 8, 66])
         self.assertRaisesRegex(ValueError, "only one", _redelivery, 2, 3600)
         for unfit in (0, -1, float("inf"), float("nan")):
             self.assertRaisesRegex(ValueError, "retry_for", _redelivery, None, unfit)

@@ -4,6 +4,8 @@
 
 from __future__ import annotations
 
+import atexit
+import contextlib
 import math
 import os
 import re
@@ -27,6 +29,20 @@ from ._topics import Topic
 from ._writes import Turn, Writes
 
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
+_OPEN: set[Client] = set()
+
+
+# Python runs the latest of these functions first, so those of the application can still use their clients.
+@atexit.register
+def _close_at_exit() -> None:
+    """Spares others the wait for the session, unless a daemon thread may still work under a lock or on a job."""
+    others = [each.name for each in threading.enumerate() if each is not threading.current_thread()]
+    has_workers = not all(name.startswith("totemic-") for name in others)
+    for client in list(_OPEN):
+        if "totemic-job" not in others and not (client._held and has_workers):
+            # Some releases of Python 3.12 start no thread any more, which a new connection needs.
+            with contextlib.suppress(RuntimeError):
+                client.close()
 
 
 class Client:
@@ -91,12 +107,13 @@ class Client:
                 for server in self._servers:
                     server.connections.close()
                 raise NotDoneError(attachment.trouble(), "REFUSED" if attachment.is_denied else "NOT_READY")
+        _OPEN.add(self)
 
     def lock(self, key: str, *, timeout: float | None = None, shared: bool = False) -> Lock:
         """Waits for the lock, and raises `BusyError` after `timeout` seconds. It is not reentrant.
 
         If no node serves this client by then, the call raises `NotDoneError` about a second later.
-        At the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
+        At its release, or the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
         """
         key = self._resolve(key)
         if any(lock._table == "locks" and lock.name == key for lock in self._locks_of_thread()):
@@ -117,7 +134,7 @@ class Client:
                 while lead.is_held and now() < deadline and getattr(self.leader_of(name), "value", None) != value:
                     time.sleep(PAUSE / 5)
         except BaseException:
-            lead.release()
+            lead._release()
             raise
         return lead
 
@@ -140,8 +157,8 @@ class Client:
 
     def close(self) -> None:
         """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""
-        attachment = self._attachment
-        if attachment.is_inherited():
+        _OPEN.discard(self)
+        if self._attachment.is_inherited():
             return
         is_settled = False
         try:
@@ -222,9 +239,9 @@ class Client:
                         self._held.add(lock)
                     return lock
             except BaseException:
-                lock.release()
+                lock._release()
                 raise
-            lock.release()
+            lock._release()
             if now() >= give_up + (self._timeout if self._attachment.serving_place() else OVERDUE):
                 raise self._attachment.failure(reason_of(lock._refusal) if lock._refusal else None)
             time.sleep(PAUSE)

@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import math
+import sys
 import threading
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
@@ -69,10 +70,23 @@ class Lock:
             self.token = max(self.token, answer.get("token") or "")
 
     def release(self) -> None:
-        """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first."""
-        attachment, writes = self._client._attachment, self._client._writes
-        if attachment.is_inherited():
+        """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first.
+
+        Raises `LockLostError` if a lock was no longer held, unless that would hide another exception.
+        """
+        self._end(sys.exc_info()[1])
+
+    def _end(self, error: object) -> None:
+        if self._client._attachment.is_inherited():
             return
+        try:
+            if error is None and "key" in self._wish and self in self._client._held:
+                self.check()
+        finally:
+            self._release()
+
+    def _release(self) -> None:
+        attachment, writes = self._client._attachment, self._client._writes
         with attachment.changed:
             self._is_released = True
             self._client._held.discard(self)
@@ -104,13 +118,7 @@ class Lock:
         return self
 
     def __exit__(self, kind: object, error: object, trace: object) -> None:
-        if self._client._attachment.is_inherited():
-            return
-        try:
-            if error is None and "key" in self._wish and self in self._client._held:
-                self.check()
-        finally:
-            self.release()
+        self._end(error)
 
     def _request(self) -> Json:
         request = {**self._wish, "id": self._number}
