@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -54,6 +55,7 @@ final class StateCalls {
 
     private volatile boolean isGone;
     private volatile Runnable limitAgain = () -> {};
+    private final AtomicReference<StateLimits> ownLimits = new AtomicReference<>(StateLimits.ALL_KEPT);
     private volatile Optional<Answer.NotDone> refusal = Optional.empty();
     private volatile Runnable onSession = () -> {};
     private volatile Supplier<Stream<Call.KeptConsumer>> onMoving = Stream::empty;
@@ -200,10 +202,11 @@ final class StateCalls {
 
     /** A client sets its limits in a new cluster again, as it would after a restart of its own. */
     CompletionStage<Void> setLimits(final Lane lane, final StateLimits limits) {
-        final Lane.Draft draft = (session, ms) ->
-                new Call.SetLimits(state, mayCreate(), ms, limits.bytes(), limits.events(), limits.ageSeconds());
-        return callBack(lane, Lane.Kind.WRITE, 0, draft, done -> {
-            limitAgain = () -> setLimits(lane, limits).exceptionally(failure -> {
+        final CompletionStage<Answer> stored = OlderLimits.set(
+                (kind, draft) -> callBack(lane, kind, 0, draft, answer -> answer), state, this::mayCreate, limits);
+        return stored.thenApply(done -> {
+            final StateLimits all = ownLimits.updateAndGet(limits::over);
+            limitAgain = () -> setLimits(lane, all).exceptionally(failure -> {
                 Loop.LOG.warn("The limits of {} were not set again: {}", state, failure.getMessage());
                 return null;
             });

@@ -511,11 +511,10 @@ public final class TotemicClient implements Coordinator {
                 .thenApply(stored -> new StateLimits(stored.bytes(), stored.events(), stored.ageSeconds()));
     }
 
-    /** Replaces them. This never creates the state either. */
+    /** Changes them. This never creates the state either. */
     @InternalApi
     public CompletionStage<?> setLimits(final StateName state, final StateLimits limits) {
-        final Call call = new Call.SetLimits(state, false, null, limits.bytes(), limits.events(), limits.ageSeconds());
-        return ask(Lane.Kind.WRITE, (session, ms) -> call);
+        return OlderLimits.set(this::ask, state, () -> false, limits);
     }
 
     private CompletionStage<Answer> ask(final Lane.Kind kind, final Lane.Draft draft) {

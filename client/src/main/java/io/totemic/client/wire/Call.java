@@ -477,19 +477,51 @@ public sealed interface Call {
         }
     }
 
-    /** Replaces all limits of a state. One that is 0 or left out has its default. */
-    record SetLimits(StateName state, boolean create, Long timeoutMs, long bytes, int events, int ageSeconds)
+    /**
+     * Changes the limits of a state. One that is 0 has its default, and one that is left out stays.
+     *
+     * @param lossless whether the call is refused if it would remove events at once
+     */
+    record SetLimits(
+            StateName state,
+            boolean create,
+            Long timeoutMs,
+            Long bytes,
+            Integer events,
+            Integer ageSeconds,
+            Boolean lossless)
             implements ToLimits {
+        /** The first version in which a topic keeps the limits that are left out. */
+        private static final int KEEPING_VERSION = 9;
+
         public SetLimits {
             ToLimits.check(state);
-            final StateLimits limits = new StateLimits(bytes, events, ageSeconds);
+            final StateLimits limits = StateLimits.of(bytes, events, ageSeconds, false);
             final var unused = state.kind().equals(TopicStore.KIND)
                     ? TopicStore.retentionOf(limits).bytes()
                     : limits.onlyBytes();
         }
 
+        public SetLimits(final StateName state, final boolean create, final Long timeoutMs, final StateLimits limits) {
+            this(
+                    state,
+                    create,
+                    timeoutMs,
+                    limits.bytes() == StateLimits.KEPT ? null : limits.bytes(),
+                    limits.events() == StateLimits.KEPT ? null : limits.events(),
+                    limits.ageSeconds() == StateLimits.KEPT ? null : limits.ageSeconds(),
+                    limits.isLossless() ? true : null);
+        }
+
         public StateLimits toLimits() {
-            return new StateLimits(bytes, events, ageSeconds);
+            return StateLimits.of(bytes, events, ageSeconds, Boolean.TRUE.equals(lossless));
+        }
+
+        @Override
+        public int sinceVersion() {
+            final boolean keepsSome =
+                    state.kind().equals(TopicStore.KIND) && (bytes == null || events == null || ageSeconds == null);
+            return keepsSome || lossless != null ? KEEPING_VERSION : LIMITS_VERSION;
         }
 
         @Override
