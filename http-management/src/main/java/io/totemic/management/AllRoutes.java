@@ -51,7 +51,7 @@ final class AllRoutes extends AllDirectives implements AutoCloseable {
             final NodeParts node,
             final ServedCluster cluster,
             final ManagementSettings settings) {
-        final WriteGuard guard = new WriteGuard(system, settings.access());
+        final RouteGuard guard = new RouteGuard(system, settings.access(), RouteGuard.Server.OWN);
         final Route registered = PekkoManagement.get(system).getRoutes();
         others = guard.others(ignoreTrailingSlash(() -> registered));
         own = new NodeRoutes(system, node, cluster, settings.viewTimeout(), guard);
@@ -109,8 +109,8 @@ final class AllRoutes extends AllDirectives implements AutoCloseable {
                                 StatusCodes.BAD_REQUEST, wrong.info().summary())))
                 .matchAny(failure -> {
                     LOG.error("an HTTP request failed", failure);
-                    return complete(
-                            JsonAnswers.error(StatusCodes.INTERNAL_SERVER_ERROR, "the request failed: " + failure));
+                    return complete(JsonAnswers.error(
+                            StatusCodes.INTERNAL_SERVER_ERROR, "the request failed; see the log of the node"));
                 })
                 .build();
     }

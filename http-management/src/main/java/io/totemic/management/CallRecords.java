@@ -17,6 +17,7 @@ import io.totemic.map.Reason;
 import io.totemic.protocol.Shown;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.http.javadsl.model.StatusCode;
@@ -85,7 +86,7 @@ final class CallRecords {
                     && (outcome == Outcome.NOT_ALLOWED || outcome == Outcome.FULL)) {
                 warn(caller, "Refused " + name + " from " + caller + ": " + shown(withoutKey(calls.get(i), refusal)));
             } else if (calls.get(i) instanceof Call.ToState call
-                    && (call instanceof Call.SetLimits || name.startsWith("destroy"))
+                    && (call instanceof Call.SetLimits || Rights.destroys(call))
                     && (outcome == Outcome.DONE || outcome == Outcome.UNKNOWN)) {
                 logDestruction(caller, call, outcome);
             }
@@ -102,8 +103,9 @@ final class CallRecords {
     private void logDestruction(final Caller caller, final Call.ToState call, final Outcome outcome) {
         final String state = shown(call.state().toString());
         final String deed = call instanceof Call.SetLimits set
-                ? "set the limits of " + state + " to bytes=" + set.bytes() + " events=" + set.events() + " ageSeconds="
-                        + set.ageSeconds()
+                ? "set the limits of " + state + " to bytes=" + Objects.toString(set.bytes(), "kept") + " events="
+                        + Objects.toString(set.events(), "kept") + " ageSeconds="
+                        + Objects.toString(set.ageSeconds(), "kept")
                 : "destroyed " + state;
         limitsOf(caller)
                 .destructions

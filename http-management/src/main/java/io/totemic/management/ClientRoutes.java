@@ -69,7 +69,11 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
             this.request = request;
             this.room = room;
             name = NodeRoutes.withoutSlash(pathOf(request).substring(PREFIX.length()));
-            rights = credentials.rightsOf(request);
+            rights = credentials
+                    .rightsOf(request)
+                    .or(() -> isWritable && credentials.hasTokenOfOperators(request)
+                            ? Optional.of(Rights.OF_OPERATORS)
+                            : Optional.empty());
             forms = formsOf(request);
             refusal = denialOf(request, rights.isPresent())
                     .or(() -> refusalOf(request, name))
@@ -145,6 +149,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     private final ActorSystem<?> system;
     private final Optional<Gateway> gateway;
     private final Credentials credentials;
+    private final boolean isWritable;
     private final ClientBudget budget;
     private final RequestBudget responses;
     private final CallRecords records;
@@ -160,6 +165,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         this.gateway = gateway;
         this.budget = budget;
         credentials = new Credentials(access);
+        isWritable = RouteGuard.isWritable(system, access);
         records = new CallRecords(meter);
         meter.readTokensFrom(credentials::usesOfClientTokens);
         responses = new RequestBudget(system, budget);
@@ -255,7 +261,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 ? Optional.empty()
                 : error(
                                 StatusCodes.UNAUTHORIZED,
-                                "the bearer token must be one of those in the node's --client-token-file")
+                                "the bearer token must be one of those in the node's --client-token-file, or that of operators if the node is writable")
                         .map(response -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer")));
     }
 

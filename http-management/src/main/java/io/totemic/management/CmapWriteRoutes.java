@@ -30,20 +30,18 @@ final class CmapWriteRoutes extends AllDirectives {
 
     private final ViewQuestion question;
     private final KeyMap keys;
-    private final WriteGuard guard;
 
-    CmapWriteRoutes(final ViewQuestion question, final KeyMap keys, final WriteGuard guard) {
+    CmapWriteRoutes(final ViewQuestion question, final KeyMap keys) {
         this.question = question;
         this.keys = keys;
-        this.guard = guard;
     }
 
     Route routes() {
         return path(
                 PathMatchers.segment("cluster").slash("cmap").slash(PathMatchers.segment()),
                 key -> concat(
-                        put(() -> guard.own(sender -> RequestBodies.read(body -> set(key, body, sender)))),
-                        delete(() -> guard.own(sender ->
+                        put(() -> RouteGuard.withSender(sender -> RequestBodies.read(body -> set(key, body, sender)))),
+                        delete(() -> RouteGuard.withSender(sender ->
                                 RequestBodies.read(body -> change(key, () -> keys.delete(key), "deleted", sender))))));
     }
 

@@ -43,10 +43,12 @@ final class EventRoutes extends AllDirectives {
                         "after",
                         after -> extractRequest(request -> complete(
                                 prefersStream(request)
-                                        ? stream(lastIdOf(request)
-                                                .or(() -> after)
-                                                .orElse(""))
-                                        : answer(after.orElse("0")))))));
+                                        ? stream(
+                                                lastIdOf(request)
+                                                        .or(() -> after)
+                                                        .orElse(""),
+                                                Viewer.of(request))
+                                        : answer(after.orElse("0"), Viewer.of(request)))))));
     }
 
     /** A browser that connects again repeats its URL, so this header says more than {@code after} does. */
@@ -73,18 +75,18 @@ final class EventRoutes extends AllDirectives {
         return quality;
     }
 
-    private HttpResponse answer(final String after) {
+    private HttpResponse answer(final String after, final Viewer viewer) {
         return after.matches(NUMBER)
-                ? JsonAnswers.of(StatusCodes.OK, EventsView.of(journal.page(), Long.parseLong(after)))
+                ? JsonAnswers.of(StatusCodes.OK, EventsView.of(journal.page(), Long.parseLong(after), viewer))
                 : refused(after);
     }
 
-    private HttpResponse stream(final String lastId) {
+    private HttpResponse stream(final String lastId, final Viewer viewer) {
         return JournalEvents.isId(lastId)
                 ? StreamAnswers.of(
                         streams,
                         streams.of(() -> new JournalEvents(
-                                journal, entry -> JsonAnswers.text(EventsView.fields(entry)), lastId)))
+                                journal, entry -> JsonAnswers.text(EventsView.fields(entry, viewer)), lastId)))
                 : refused(lastId);
     }
 

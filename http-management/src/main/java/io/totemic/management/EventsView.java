@@ -27,17 +27,17 @@ public record EventsView(long journal, long last, long missed, List<Map<String, 
         events = List.copyOf(events);
     }
 
-    static EventsView of(final JournalPage page, final long after) {
+    static EventsView of(final JournalPage page, final long after, final Viewer viewer) {
         final List<JournalPage.Entry> entries = page.after(after);
         return new EventsView(
                 page.startedAtMs(),
                 page.last(),
                 Math.max(0, page.last() - after) - entries.size(),
-                entries.stream().map(EventsView::fields).toList());
+                entries.stream().map(entry -> fields(entry, viewer)).toList());
     }
 
     /** An event as an object in JSON. */
-    static Map<String, Object> fields(final JournalPage.Entry entry) {
+    static Map<String, Object> fields(final JournalPage.Entry entry, final Viewer viewer) {
         final Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("number", entry.number());
         fields.put("atMs", entry.atMs());
@@ -66,8 +66,8 @@ public record EventsView(long journal, long last, long missed, List<Map<String, 
             fields.put("type", "client");
             fields.put("connected", change.isConnected());
             fields.put("connection", change.connection());
-            fields.put("processId", change.processId());
-            fields.put("program", change.program());
+            fields.put("processId", viewer.seesHost() ? change.processId() : 0);
+            fields.put("program", viewer.seesHost() ? change.program() : "");
         }
         return fields;
     }

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -39,6 +40,8 @@ import org.apache.pekko.management.javadsl.HealthChecks;
 final class HealthRoutes extends AllDirectives {
 
     private static final String SYNCHRONISING = "the members of the ring have not finished their synchronisation";
+
+    private static final String WITHHELD = "; ask on the host of the node, or with the token of operators";
 
     private record Ring(ClusterView view, SortedMap<String, List<GroupMember>> directory) {}
 
@@ -66,21 +69,30 @@ final class HealthRoutes extends AllDirectives {
 
     Route routes() {
         return concat(
-                path("ready", () -> get(() -> parameterOptional("for", this::readyFor))),
-                path("alive", () -> get(() -> answer(checks.aliveResult(), HealthRoutes::alive))));
+                path(
+                        "ready",
+                        () -> get(() -> Viewer.extract(
+                                viewer -> parameterOptional("for", purpose -> readyFor(purpose, viewer))))),
+                path(
+                        "alive",
+                        () -> get(() -> Viewer.extract(
+                                viewer -> answer(failureOf(checks.aliveResult(), viewer), HealthRoutes::alive)))));
     }
 
-    private Route readyFor(final Optional<String> purpose) {
+    private Route readyFor(final Optional<String> purpose, final Viewer viewer) {
         if (purpose.isEmpty()) {
-            return answer(checks.readyResult(), (view, failedCheck) -> ready(view, failedCheck, () -> ""));
+            return answer(
+                    failureOf(checks.readyResult(), viewer),
+                    (view, failedCheck) -> ready(view, viewer, failedCheck, () -> ""));
         }
         if (!purpose.get().equals("rollout")) {
             return complete(
                     JsonAnswers.error(StatusCodes.BAD_REQUEST, "for is " + purpose.get() + ", must be rollout"));
         }
-        return completeWithFuture(failureOf(checks.readyResult())
-                .thenCompose(failedCheck ->
-                        question.ask(this::ring, ring -> ready(ring.view, failedCheck, () -> rolloutProblem(ring)))));
+        return completeWithFuture(failureOf(checks.readyResult(), viewer)
+                .thenCompose(failedCheck -> question.ask(
+                        this::ring,
+                        ring -> ready(ring.view, viewer, failedCheck, () -> rolloutProblem(ring, viewer)))));
     }
 
     /** The directory is read after the view, so it has the states of all members of that ring. */
@@ -88,7 +100,7 @@ final class HealthRoutes extends AllDirectives {
         return question.view().thenCompose(view -> groups.get().thenApply(directory -> new Ring(view, directory)));
     }
 
-    private String rolloutProblem(final Ring ring) {
+    private String rolloutProblem(final Ring ring, final Viewer viewer) {
         final NodeResources resources = NodeResources.of(replicas);
         if (resources.users().isLeaving()) {
             return "the node is stopping";
@@ -99,30 +111,39 @@ final class HealthRoutes extends AllDirectives {
         return rollout.obstacle(
                 ring.view,
                 resources.registry().keeping().isKeeper()
-                        ? RolloutReadiness.unopened(ring.directory, serving)
+                        ? RolloutReadiness.unopened(ring.directory, serving).stream()
+                                .map(new Aliases(viewer, ring.view)::ofGroup)
+                                .collect(Collectors.toSet())
                         : Set.of(),
                 resources.registry().sickNodes());
     }
 
     private Route answer(
-            final CompletionStage<CheckResult> checked, final BiFunction<ClusterView, String, HttpResponse> answer) {
+            final CompletionStage<String> failure, final BiFunction<ClusterView, String, HttpResponse> answer) {
         return completeWithFuture(
-                failureOf(checked).thenCompose(failedCheck -> question.ask(view -> answer.apply(view, failedCheck))));
+                failure.thenCompose(failedCheck -> question.ask(view -> answer.apply(view, failedCheck))));
     }
 
-    private static CompletionStage<String> failureOf(final CompletionStage<CheckResult> checked) {
+    /** The report of a check is a text of the application, such as the message of an exception. */
+    private static CompletionStage<String> failureOf(final CompletionStage<CheckResult> checked, final Viewer viewer) {
         return checked.handleAsync(
-                (result, thrown) -> thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()),
-                Runnable::run);
+                        (result, thrown) ->
+                                thrown == null ? result.failure().orElse("") : String.valueOf(thrown.getMessage()),
+                        Runnable::run)
+                .thenApply(report -> report.isEmpty() || viewer.seesHost() ? report : "a check has failed" + WITHHELD);
     }
 
     /** {@code lastProblem} is asked only if there is no other. */
-    private HttpResponse ready(final ClusterView view, final String failedCheck, final Supplier<String> lastProblem) {
+    private HttpResponse ready(
+            final ClusterView view, final Viewer viewer, final String failedCheck, final Supplier<String> lastProblem) {
         final StateName state = view.membership().state();
         final TreeMap<String, String> notServing = new TreeMap<>();
+        final Aliases aliases = new Aliases(viewer, view);
         replicas.status().stream()
                 .filter(replica -> !replica.isServing())
-                .forEach(replica -> notServing.put(replica.group(), replica.reason()));
+                .forEach(replica -> notServing.put(
+                        aliases.ofGroup(replica.group()),
+                        viewer.sees(replica.group()) ? replica.reason() : "it does not serve" + WITHHELD));
         final String problem = host.problem();
         final boolean serves =
                 view.isSynchronised() && problem.isEmpty() && notServing.isEmpty() && failedCheck.isEmpty();

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The {@link LiveView} that all listeners share: a new one each second, and at once when something has happened. While
+ * The {@link LiveView} that equal viewers share: a new one each second, and at once when something has happened. While
  * nobody listens there is none. Safe from any thread.
  */
 final class LivePictures {
@@ -25,12 +25,19 @@ final class LivePictures {
     private final NodeParts node;
     private final NodeStatus status;
     private final RateHistory rates;
+    private final Viewer viewer;
     private CompletableFuture<Latest> latest = CompletableFuture.completedFuture(null);
     private long latestAtNs = System.nanoTime() - MAX_AGE_NS;
     private long latestEvent;
     private long number;
 
-    LivePictures(final ViewQuestion question, final NodeParts node, final NodeStatus status, final RateHistory rates) {
+    LivePictures(
+            final ViewQuestion question,
+            final NodeParts node,
+            final NodeStatus status,
+            final RateHistory rates,
+            final Viewer viewer) {
+        this.viewer = viewer;
         this.question = question;
         this.node = node;
         this.status = status;
@@ -57,7 +64,7 @@ final class LivePictures {
 
     private CompletionStage<LiveView> picture() {
         final long event = node.journal().page().last();
-        return node.snapshot().thenCompose(snapshot -> status.of(snapshot)
+        return node.snapshot().thenCompose(snapshot -> status.of(snapshot, viewer)
                 .thenApply(shown -> new LiveView(
                         node.journal().page().startedAtMs(),
                         event,

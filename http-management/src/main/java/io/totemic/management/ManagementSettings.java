@@ -59,9 +59,15 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
                 Optional.of(https), access.tokenFile(), access.isWritable(), access.clientTokenFile()));
     }
 
-    /** These settings with a token, whose holders may read entries, take backups and make changes. */
+    /** These settings with a token, whose holders may read all data and take backups. Changes need {@link #writable}. */
     public ManagementSettings withTokenFile(final Path file) {
-        return withAccess(new AccessSettings(access.https(), Optional.of(file), true, access.clientTokenFile()));
+        return withAccess(
+                new AccessSettings(access.https(), Optional.of(file), access.isWritable(), access.clientTokenFile()));
+    }
+
+    /** These settings with the permission for operators to change something, as by a recovery or the retry of a job. */
+    public ManagementSettings writable() {
+        return withAccess(new AccessSettings(access.https(), access.tokenFile(), true, access.clientTokenFile()));
     }
 
     /** These settings with tokens for clients, one on each line of the file. Clients on other hosts also need HTTPS. */

@@ -40,27 +40,31 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                 "metrics",
                 () -> get(() -> optionalHeaderValueByName(
                         "Accept",
-                        accepted -> completeWithFuture(question.ask(
+                        accepted -> Viewer.extract(viewer -> completeWithFuture(question.ask(
                                 node::snapshot,
-                                snapshot -> answer(metrics(node, cluster, snapshot), accepted.orElse("")))))));
+                                snapshot -> answer(
+                                        metrics(node, cluster, snapshot, viewer), viewer, accepted.orElse(""))))))));
     }
 
-    static List<MetricSnapshot> metrics(final NodeParts node, final String cluster, final NodeSnapshot snapshot) {
-        return NodeMetrics.of(new MetricSources(
-                cluster,
-                snapshot.view(),
-                snapshot.groups(),
-                snapshot.groupCounters(),
-                snapshot.lease().remaining(),
-                node.replicas().status(),
-                node.journal().page(),
-                node.journal().meter(),
-                node.journal().host(),
-                snapshot.sickNodes(node.replicas()),
-                node.replicas().budget(),
-                NodeResources.of(node.replicas()).budget().states(),
-                countsOf(NodeResources.of(node.replicas())),
-                new ClientLists(NodeResources.of(node.replicas())).all()));
+    static List<MetricSnapshot> metrics(
+            final NodeParts node, final String cluster, final NodeSnapshot snapshot, final Viewer viewer) {
+        return NodeMetrics.of(
+                new MetricSources(
+                        cluster,
+                        snapshot.view(),
+                        snapshot.groups(),
+                        snapshot.groupCounters(),
+                        snapshot.lease().remaining(),
+                        node.replicas().status(),
+                        node.journal().page(),
+                        node.journal().meter(),
+                        node.journal().host(),
+                        snapshot.sickNodes(node.replicas()),
+                        node.replicas().budget(),
+                        NodeResources.of(node.replicas()).budget().states(),
+                        countsOf(NodeResources.of(node.replicas())),
+                        new ClientLists(NodeResources.of(node.replicas())).all()),
+                new Aliases(viewer, snapshot.view())::ofLabel);
     }
 
     private static Map<String, Map<String, Long>> countsOf(final NodeResources resources) {
@@ -70,11 +74,11 @@ final class MetricsRoutes extends AllDirectives implements AutoCloseable {
                         replica -> resources.contentOf(replica).counts()));
     }
 
-    private HttpResponse answer(final List<MetricSnapshot> metrics, final String accepted) {
+    private HttpResponse answer(final List<MetricSnapshot> metrics, final Viewer viewer, final String accepted) {
         if (getClass().getResource("/io/micrometer/prometheusmetrics/PrometheusMeterRegistry.class") == null) {
             return JsonAnswers.error(StatusCodes.NOT_FOUND, "this route needs micrometer-registry-prometheus");
         }
-        final MetricsText.Page page = text().write(metrics, accepted);
+        final MetricsText.Page page = text().write(metrics, viewer.seesHost(), accepted);
         return HttpResponse.create().withEntity(ContentTypes.parse(page.contentType()), page.bytes());
     }
 

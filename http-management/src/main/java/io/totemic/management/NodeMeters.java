@@ -58,7 +58,9 @@ public final class NodeMeters implements MeterBinder {
                             final Map<Series, Reading> now = update(
                                     registry,
                                     before,
-                                    failure == null ? MetricsRoutes.metrics(node, cluster(), snapshot) : List.of());
+                                    failure == null
+                                            ? MetricsRoutes.metrics(node, cluster(), snapshot, viewerOf(node))
+                                            : List.of());
                             if (!registry.isClosed()
                                     && !NodeResources.of(node.replicas())
                                             .users()
@@ -74,6 +76,17 @@ public final class NodeMeters implements MeterBinder {
                             }
                         },
                         totemic.services().callbacks());
+    }
+
+    /**
+     * The application may publish its registry, as with Spring's actuator. The names of its own states are its to show,
+     * but not those that clients have chosen.
+     */
+    private static Viewer viewerOf(final NodeParts node) {
+        final boolean holdsForOthers =
+                NodeResources.of(node.replicas()).registry().keeping().isKeeper()
+                        || !node.journal().host().service().tokens().isEmpty();
+        return holdsForOthers ? Viewer.STRANGER : Viewer.LOCAL;
     }
 
     /** Known as soon as the node answers, unless it is simulated. */

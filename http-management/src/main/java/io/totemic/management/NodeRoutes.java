@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.AllDirectives;
 import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -37,9 +39,14 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
     private static final String KEY = "/cluster/cmap/{key}";
 
     private final Map<String, Route> byPath = new LinkedHashMap<>();
+
+    /** The lines of the token file bound the number of viewers. */
+    private final Map<Viewer, LivePictures> pictures = new ConcurrentHashMap<>();
+
     private final ActorSystem<?> system;
     private final NodeParts node;
     private final ViewQuestion question;
+    private final RouteGuard guard;
     private final OriginGuard origins;
     private final RateHistory rates;
     private final EventStreams streams;
@@ -54,8 +61,9 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
             final NodeParts node,
             final ServedCluster cluster,
             final Duration viewTimeout,
-            final WriteGuard guard) {
+            final RouteGuard guard) {
         this.system = system;
+        this.guard = guard;
         this.node = node;
         question = new ViewQuestion(node.views(), viewTimeout, system.executionContext());
         origins =
@@ -65,14 +73,13 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
         metrics = new MetricsRoutes(question, node, cluster.name());
         budget = new RequestBudget(system, node.journal().host().clients());
         status = new NodeStatus(question, node, cluster.name());
-        addAll(cluster, guard);
+        addAll(cluster);
         rates.start(system);
         watching = status.watch(system);
     }
 
-    private void addAll(final ServedCluster cluster, final WriteGuard guard) {
+    private void addAll(final ServedCluster cluster) {
         final RingRoutes members = new RingRoutes(question, node.quorum(), cluster.addresses());
-        final LivePictures pictures = new LivePictures(question, node, status, rates);
         final Route page = new PageRoutes().routes();
         // Not for what programs act on, such as the lease of the quorum.
         final SharedAnswers shared = new SharedAnswers(this::lastEvent, System::nanoTime);
@@ -86,7 +93,12 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
                 "/cluster/history",
                 shared.of(
                         onGet("history", () -> ok(HistoryView.of(node.journal().page())))));
-        add("/cluster/groups", shared.of(onGet("groups", () -> ask(node.groups(), GroupsView::of))));
+        add(
+                "/cluster/groups",
+                shared.of(onGet(
+                        "groups",
+                        () -> Viewer.extract(
+                                viewer -> ask(node.groups(), groups -> GroupsView.of(viewer.visibleOf(groups)))))));
         add(
                 "/cluster/links",
                 shared.of(onGet(
@@ -95,17 +107,14 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
                                 node.views(),
                                 view -> LinksView.of(view, node.journal().host().links())))));
         add("/cluster/rates", shared.of(onGet("rates", () -> ok(new RatesView(rates.samples())))));
-        add(
-                "/cluster/live",
-                budget.listener(
-                        onGet("live", () -> complete(StreamAnswers.of(streams, streams.ofLatest(pictures::latest))))));
+        add("/cluster/live", budget.listener(onGet("live", () -> Viewer.extract(this::live))));
         add("/cluster/cmap", budget.inTurn(new CmapRoutes(question, cluster.keys()).routes()));
-        add(KEY, new CmapWriteRoutes(question, cluster.keys(), guard).routes());
+        add(KEY, new CmapWriteRoutes(question, cluster.keys()).routes());
         add("/cluster/keys", onGet("keys", () -> ask(node.keys()::status, KeysView::of)));
         add("/cluster/drops", onGet("drops", () -> ask(node.views(), DropsView::of)));
         add("/cluster/capabilities", onGet("capabilities", () -> ask(node.views(), CapabilitiesView::of)));
-        final StateRoutes state = new StateRoutes(
-                node.replicas(), question, guard, system.dispatchers().lookup(OwnProps.BLOCKING));
+        final StateRoutes state =
+                new StateRoutes(node.replicas(), question, system.dispatchers().lookup(OwnProps.BLOCKING));
         add("/cluster/replicas", state.replicas());
         add("/cluster/locks", budget.inTurn(state.locks()));
         add("/cluster/leaders", state.leaders());
@@ -143,15 +152,30 @@ final class NodeRoutes extends AllDirectives implements AutoCloseable {
                 ("/" + management.getString("http.base-path") + "/" + management.getString("health-checks." + setting))
                         .replaceAll("/+", "/"));
         if (!byPath.containsKey(path)) {
-            add(path, mapUnmatchedPath(configured -> own, () -> health));
+            add(path, Need.of(own), mapUnmatchedPath(configured -> own, () -> health));
         }
     }
 
     private void add(final String path, final Route route) {
+        add(path, Need.of(path), route);
+    }
+
+    private void add(final String path, final Need need, final Route route) {
         final Route lenient = ignoreTrailingSlash(() -> route);
         final Route withoutBody = RequestBodies.skip(lenient);
         byPath.put(
-                path, budget.counted(extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient)));
+                path,
+                budget.counted(guard.own(
+                        need, extractMethod(method -> method.equals(HttpMethods.GET) ? withoutBody : lenient))));
+    }
+
+    /** The header tells the page which lists it may ask for. */
+    private Route live(final Viewer viewer) {
+        final LivePictures shared =
+                pictures.computeIfAbsent(viewer, first -> new LivePictures(question, node, status, rates, viewer));
+        final String sight = viewer.hasCredentials() ? "keys" : viewer.seesAll() ? "names" : "ring";
+        return complete(StreamAnswers.of(streams, streams.ofLatest(shared::latest))
+                .addHeader(RawHeader.create("Totemic-Sight", sight)));
     }
 
     /** A route below {@code /cluster} that has no parameters. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.budget.BudgetUse;
 import io.totemic.management.status.Sightings;
 import io.totemic.management.status.StatusPicture;
 import io.totemic.management.status.StatusSources;
@@ -12,6 +13,8 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.spi.NodeResources;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.Cancellable;
@@ -35,35 +38,80 @@ final class NodeStatus {
         this.cluster = cluster;
     }
 
-    CompletionStage<StatusView> ask() {
-        return node.snapshot().thenCompose(this::of);
+    CompletionStage<StatusView> ask(final Viewer viewer) {
+        return node.snapshot().thenCompose(snapshot -> of(snapshot, viewer));
     }
 
-    CompletionStage<StatusView> of(final NodeSnapshot snapshot) {
+    CompletionStage<StatusView> of(final NodeSnapshot snapshot, final Viewer viewer) {
         final QuorumStatus quorum = snapshot.view().quorum();
         return question.offLoop(FailureMargin.of(node.quorum(), quorum)
                         .thenCombine(FailureMargin.withDevice(node.quorum(), quorum), Margins::new))
-                .thenApply(margins -> StatusPicture.of(
-                        new StatusSources(
-                                cluster,
-                                snapshot.view(),
-                                node.journal().page(),
-                                snapshot.groups(),
-                                node.replicas().status(),
-                                snapshot.lease().remaining(),
-                                margins.mayFail(),
-                                margins.withDevice(),
-                                node.journal().host().links().failed(),
-                                snapshot.sickNodes(node.replicas()),
-                                node.replicas().budget(),
-                                NodeResources.of(node.replicas()).budget().states(),
-                                node.journal().host().clients().usage(),
-                                node.journal().host().nextStart(),
-                                node.journal().host().certificate(),
-                                NodeResources.of(node.replicas()).warnings(),
-                                note(snapshot)),
-                        System.currentTimeMillis(),
-                        ZoneId.systemDefault()));
+                .thenApply(margins -> {
+                    final StatusView whole = picture(snapshot, margins, Viewer.OPERATOR);
+                    return viewer.seesAll() ? whole : withLevelOf(whole, picture(snapshot, margins, viewer));
+                });
+    }
+
+    /** Monitoring gets the same level with and without a token, and learns where the rest of the reason is. */
+    private static StatusView withLevelOf(final StatusView whole, final StatusView shown) {
+        final List<String> warnings = new ArrayList<>(shown.warnings());
+        if (!shown.level().equals(whole.level())
+                || warnings.size() < whole.warnings().size()) {
+            warnings.add("a state that you may not see needs attention; ask on the host of the node, or with the"
+                    + " token of operators");
+        }
+        return new StatusView(
+                shown.verdict(),
+                whole.level(),
+                shown.atMs(),
+                shown.node(),
+                shown.ring(),
+                shown.quorum(),
+                shown.nodes(),
+                shown.links(),
+                shown.groups(),
+                shown.changes(),
+                warnings,
+                shown.budgets());
+    }
+
+    private StatusView picture(final NodeSnapshot snapshot, final Margins margins, final Viewer viewer) {
+        final NodeResources resources = NodeResources.of(node.replicas());
+        final BudgetUse budget = node.replicas().budget();
+        return StatusPicture.of(
+                new StatusSources(
+                        cluster,
+                        snapshot.view(),
+                        node.journal().page(),
+                        viewer.visibleOf(snapshot.groups()),
+                        node.replicas().status().stream()
+                                .filter(replica -> viewer.sees(replica.group()))
+                                .toList(),
+                        snapshot.lease().remaining(),
+                        margins.mayFail(),
+                        margins.withDevice(),
+                        node.journal().host().links().failed(),
+                        snapshot.sickNodes(node.replicas()),
+                        viewer.seesAll() ? budget : withoutNames(budget),
+                        resources.budget().states().stream()
+                                .filter(state -> viewer.sees(state.group()))
+                                .toList(),
+                        node.journal().host().clients().usage(),
+                        node.journal().host().nextStart(),
+                        node.journal().host().certificate(),
+                        resources.warnings(viewer::sees),
+                        note(snapshot)),
+                System.currentTimeMillis(),
+                ZoneId.systemDefault());
+    }
+
+    private static BudgetUse withoutNames(final BudgetUse budget) {
+        return new BudgetUse(
+                budget.usedBytes(),
+                budget.limitBytes(),
+                budget.smallestNode(),
+                budget.logTailBytes(),
+                budget.refusals());
     }
 
     /** Looks at the node now and then, because an operator often asks only after a keeper has gone. */

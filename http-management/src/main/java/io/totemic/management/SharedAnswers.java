@@ -26,9 +26,11 @@ final class SharedAnswers extends AllDirectives {
     static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final int KEPT_MAX = 32;
 
+    private record Question(Viewer viewer, String uri, String accepted) {}
+
     private final LongSupplier lastEvent;
     private final LongSupplier nowNs;
-    private Map<String, HttpResponse> kept = new ConcurrentHashMap<>();
+    private Map<Question, HttpResponse> kept = new ConcurrentHashMap<>();
     private long beginNs;
     private long event;
     private int requests;
@@ -52,9 +54,11 @@ final class SharedAnswers extends AllDirectives {
             kept = new ConcurrentHashMap<>();
         }
         // A response that is finished after its period goes into a map that nobody reads any more.
-        final Map<String, HttpResponse> ofPeriod = kept;
-        final String key = request.getUri() + " "
-                + request.getHeader("Accept").map(HttpHeader::value).orElse("");
+        final Map<Question, HttpResponse> ofPeriod = kept;
+        final Question key = new Question(
+                Viewer.of(request),
+                request.getUri().toString(),
+                request.getHeader("Accept").map(HttpHeader::value).orElse(""));
         final HttpResponse known = ofPeriod.get(key);
         // Without any event the node has just started, or keeps no journal that would tell of changes.
         if (++requests > FRESH_REQUESTS && known != null && event > 0) {

@@ -116,11 +116,14 @@ final class StateLists {
     }
 
     private final List<Inspection> all;
+    private final Viewer viewer;
     private final boolean isKeeper;
     private final NodeResources resources;
     private final Map<String, StateUse> uses;
 
-    StateLists(final Replicas replicas) {
+    /** The lists leave out what the viewer may not see, before they are cut into pages: a cursor has a name too. */
+    StateLists(final Replicas replicas, final Viewer viewer) {
+        this.viewer = viewer;
         resources = NodeResources.of(replicas);
         all = resources.registry().inspect();
 
@@ -199,13 +202,18 @@ final class StateLists {
     }
 
     private Stream<Inspection> from(final String group, final Predicate<StateKind> kinds) {
+        return allFrom(group, kinds).filter(replica -> viewer.sees(groupOf(replica)));
+    }
+
+    private Stream<Inspection> allFrom(final String group, final Predicate<StateKind> kinds) {
         return all.stream().filter(replica -> groupOf(replica).compareTo(group) >= 0 && kinds.test(kindOf(replica)));
     }
 
     private Stream<TableLock> locksFrom(final String position) {
         final String[] start = position.split(SEPARATOR, 2);
-        return from(start[0], LOCKS).flatMap(table -> locksOf(
+        return allFrom(start[0], LOCKS).flatMap(table -> locksOf(
                         table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
+                .filter(lock -> viewer.seesLock(groupOf(table), lock.key()))
                 .map(lock -> new TableLock(table, lock)));
     }
 

@@ -38,16 +38,14 @@ final class StateRoutes extends AllDirectives {
 
     private final Replicas replicas;
     private final ViewQuestion question;
-    private final WriteGuard guard;
     private final Executor blocking;
 
     /** A backup takes a thread while it reads the states, so only one does that at a time. */
     private final AtomicBoolean isBackingUp = new AtomicBoolean();
 
-    StateRoutes(final Replicas replicas, final ViewQuestion question, final WriteGuard guard, final Executor blocking) {
+    StateRoutes(final Replicas replicas, final ViewQuestion question, final Executor blocking) {
         this.replicas = replicas;
         this.question = question;
-        this.guard = guard;
         this.blocking = blocking;
     }
 
@@ -76,14 +74,20 @@ final class StateRoutes extends AllDirectives {
     Route sessions() {
         return at(
                 "sessions",
-                get(() -> paged(paging ->
-                        complete(JsonAnswers.of(StatusCodes.OK, clients().page(paging))))));
+                get(() -> Viewer.extract(viewer ->
+                        paged(paging -> complete(JsonAnswers.of(StatusCodes.OK, sessionsFor(viewer, paging)))))));
+    }
+
+    /** A session belongs to no prefix, and its name may tell of another team's hosts. */
+    private Paging.PageView<?> sessionsFor(final Viewer viewer, final Paging paging) {
+        return viewer.seesAll() ? clients().page(paging) : new Paging.PageView<>(List.of(), null);
     }
 
     Route endSession() {
         return at(
                 "end-session",
-                post(() -> guard.own(sender -> RequestBodies.read(body -> required("id", id -> revoke(id, sender))))));
+                post(() -> RouteGuard.withSender(
+                        sender -> RequestBodies.read(body -> required("id", id -> revoke(id, sender))))));
     }
 
     private ClientLists clients() {
@@ -108,7 +112,7 @@ final class StateRoutes extends AllDirectives {
     Route change(final JobChanges.Change change) {
         return at(
                 change.label() + "-job",
-                post(() -> guard.own(sender -> RequestBodies.read(body -> changeJob(change, sender)))));
+                post(() -> RouteGuard.withSender(sender -> RequestBodies.read(body -> changeJob(change, sender)))));
     }
 
     private Route changeJob(final JobChanges.Change change, final String sender) {
@@ -119,7 +123,9 @@ final class StateRoutes extends AllDirectives {
     }
 
     Route purge() {
-        return at("purge-queue", post(() -> guard.own(sender -> RequestBodies.read(body -> purgeQueue(sender)))));
+        return at(
+                "purge-queue",
+                post(() -> RouteGuard.withSender(sender -> RequestBodies.read(body -> purgeQueue(sender)))));
     }
 
     private Route purgeQueue(final String sender) {
@@ -130,14 +136,14 @@ final class StateRoutes extends AllDirectives {
     Route backup() {
         return at(
                 "backup",
-                get(() -> guard.confidential(sender -> parameterOptional(
+                get(() -> RouteGuard.withSender(sender -> parameterOptional(
                         "partial", partial -> answer(() -> takeBackup(sender, partial.equals(Optional.of("true"))))))));
     }
 
     Route recovery() {
         return at(
                 "recovery",
-                post(() -> guard.own(
+                post(() -> RouteGuard.withSender(
                         sender -> RequestBodies.read(body -> required("group", group -> recover(group, sender))))));
     }
 
@@ -154,8 +160,8 @@ final class StateRoutes extends AllDirectives {
     private Route list(final String name, final BiFunction<StateLists, Paging, Paging.PageView<?>> page) {
         return at(
                 name,
-                get(() -> paged(paging ->
-                        complete(JsonAnswers.of(StatusCodes.OK, page.apply(new StateLists(replicas), paging))))));
+                get(() -> Viewer.extract(viewer -> paged(paging -> complete(
+                        JsonAnswers.of(StatusCodes.OK, page.apply(new StateLists(replicas, viewer), paging)))))));
     }
 
     private Route paged(final Function<Paging, Route> page) {
@@ -175,11 +181,11 @@ final class StateRoutes extends AllDirectives {
     /** A list that shows data of the application. The parameter that names the state is called like its kind. */
     Route rows(final StateKind kind, final String list) {
         final Function<String, Route> ofState = name -> paged(paging -> answer(() -> pageOf(kind, list, name, paging)));
-        return at(list, get(() -> guard.confidential(sender -> required(kind.label(), ofState))));
+        return at(list, get(() -> required(kind.label(), ofState)));
     }
 
     private HttpResponse pageOf(final StateKind kind, final String list, final String name, final Paging paging) {
-        return new StateLists(replicas)
+        return new StateLists(replicas, Viewer.OPERATOR)
                 .rows(kind, list, name, paging)
                 .map(page -> JsonAnswers.of(StatusCodes.OK, page))
                 .orElseGet(() -> JsonAnswers.error(
@@ -211,7 +217,7 @@ final class StateRoutes extends AllDirectives {
     }
 
     private Route recover(final String name, final String sender) {
-        final List<String> groups = new StateLists(replicas).groupsCalled(name);
+        final List<String> groups = new StateLists(replicas, Viewer.OPERATOR).groupsCalled(name);
         if (groups.isEmpty()) {
             return complete(JsonAnswers.error(StatusCodes.NOT_FOUND, "this node has no replica of " + name));
         }

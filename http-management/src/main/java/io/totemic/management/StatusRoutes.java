@@ -35,8 +35,9 @@ final class StatusRoutes extends AllDirectives {
                 PathMatchers.segment("cluster").slash("status"),
                 () -> get(() -> parameterOptional(
                         "format",
-                        format -> completeWithFuture(
-                                question.ask(status::ask, shown -> answer(shown, format.orElse(StatusClient.JSON)))))));
+                        format -> Viewer.extract(viewer -> completeWithFuture(question.ask(
+                                () -> status.ask(viewer),
+                                shown -> answer(shown, format.orElse(StatusClient.JSON))))))));
     }
 
     private static HttpResponse answer(final StatusView status, final String format) {

@@ -16,6 +16,7 @@ import org.apache.pekko.http.javadsl.server.PathMatchers;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.management.javadsl.ManagementRouteProvider;
 import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
+import org.apache.pekko.management.javadsl.ManagementRouteProviderSettingsImpl;
 
 /**
  * The page and the routes of the application's node, on the server of Pekko Management.
@@ -25,7 +26,8 @@ import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
  * }</pre>
  *
  * <p>The server may run before the node; the routes appear when the node is started. They change nothing. HTTPS,
- * passwords and probes are those of Pekko Management.
+ * passwords and probes are those of Pekko Management. The keys of locks need its password. So do the names of states and
+ * clients, except on loopback with {@code pekko.http.server.remote-address-attribute = on}.
  */
 public final class TotemicRoutes implements ManagementRouteProvider {
 
@@ -40,20 +42,29 @@ public final class TotemicRoutes implements ManagementRouteProvider {
     @Override
     public Route routes(final ManagementRouteProviderSettings settings) {
         final Totemic totemic = Totemic.get(system);
-        NodeServices.of(totemic).startedWith().thenAccept(cluster -> begin(totemic, cluster));
+        NodeServices.of(totemic).startedWith().thenAccept(cluster -> begin(totemic, cluster, serverOf(settings)));
         final String prefix = system.settings().config().getString("totemic.management.path-prefix");
         final Route all = Directives.extractUnmatchedPath(this::find);
         return prefix.isEmpty() ? all : Directives.pathPrefix(PathMatchers.separateOnSlashes(prefix), () -> all);
     }
 
-    private synchronized void begin(final Totemic totemic, final ClusterConfig cluster) {
+    /** Only the class behind these settings tells whether there is a password. */
+    private static RouteGuard.Server serverOf(final ManagementRouteProviderSettings settings) {
+        return settings instanceof ManagementRouteProviderSettingsImpl all
+                        && (all.javadslAuth().isDefined() || all.scaladslAuth().isDefined())
+                ? RouteGuard.Server.PEKKO_MANAGEMENT_WITH_PASSWORD
+                : RouteGuard.Server.PEKKO_MANAGEMENT;
+    }
+
+    private synchronized void begin(
+            final Totemic totemic, final ClusterConfig cluster, final RouteGuard.Server server) {
         if (routes == null) {
             final NodeRoutes begun = new NodeRoutes(
                     system,
                     NodeParts.of(totemic),
                     ServedCluster.of(cluster, KeyMap.NONE),
                     ManagementSettings.defaults().viewTimeout(),
-                    new WriteGuard(system, AccessSettings.READ_ONLY));
+                    new RouteGuard(system, AccessSettings.READ_ONLY, server));
             system.getWhenTerminated().thenRun(begun::close);
             routes = begun;
         }

@@ -189,7 +189,7 @@ final class AccessTest {
         server.start(new AccessSettings(Optional.empty(), Optional.of(token), false));
         assertThat(server.send("PUT", KEY, BEARER).body()).contains("403", "read-only");
         server.start(new AccessSettings(Optional.empty(), Optional.empty(), true));
-        assertThat(server.send("PUT", KEY, BEARER).body()).contains("403", "neither a token");
+        assertThat(server.send("PUT", KEY, BEARER).body()).contains("403", "--http-token-file");
         assertThat(server.written).isEmpty();
     }
 

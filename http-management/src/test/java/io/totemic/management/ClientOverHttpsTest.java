@@ -20,6 +20,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.TlsSocket;
+import io.totemic.gateway.Gateway;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
@@ -160,7 +162,7 @@ final class ClientOverHttpsTest {
 
     @Test
     void shouldSayWhyItIsDenied() {
-        assertThatThrownBy(site.client().token("a-token-for-operators")::connect)
+        assertThatThrownBy(site.client().token("a-token-that-is-unknown")::connect)
                 .hasMessageContainingAll(site.url, "401", "--client-token-file");
         assertThatThrownBy(TotemicClient.builder(site.url).token(ClientSite.TOKEN)::connect)
                 .hasMessageContaining("CA file");
@@ -216,6 +218,28 @@ final class ClientOverHttpsTest {
                     .as(route)
                     .isEqualTo(401);
         }
+    }
+
+    @Test
+    void shouldDestroyNothingWithAPlainToken() throws Exception {
+        site.node.map("doomed", Long.class, Long.class).asMap().put(1L, 1L);
+        for (final String call : Gateway.CALLS.names) {
+            if (call.startsWith("destroy")) {
+                final String kind = call.equals("destroy") ? "map" : call.substring("destroy-".length());
+                assertThat(post(call, "{'" + kind + "':'doomed'}").body())
+                        .contains("NOT_ALLOWED", "name=admin write=*");
+            }
+        }
+        assertThat(post("count", "{'map':'doomed'}").statusCode()).isEqualTo(200);
+
+        try (TotemicClient operator = site.operator().connect()) {
+            operator.map("doomed", Long.class, Long.class)
+                    .destroy()
+                    .toCompletableFuture()
+                    .get(20, TimeUnit.SECONDS);
+        }
+        assertThat(post("count", "{'map':'doomed','timeoutMs':200}").statusCode())
+                .isNotEqualTo(200);
     }
 
     @Test
@@ -284,7 +308,12 @@ final class ClientOverHttpsTest {
                     assertThat(post("acquire", candidacy).body()).containsAnyOf("GRANTED", "WAITING");
                     assertThat(post("acquire", candidacy).body()).contains("GRANTED");
                 }
-                final String answer = send("POST", path.getKey(), body).body();
+                final String answer = send(
+                                path.getKey().contains("destroy") ? ClientSite.OPERATORS : ClientSite.TOKEN,
+                                "POST",
+                                path.getKey(),
+                                body)
+                        .body();
 
                 assertMatches(document, request, body);
                 assertMatches(document, path.getValue().at("/post/responses/200/content/application~1json"), answer);
@@ -314,10 +343,15 @@ final class ClientOverHttpsTest {
     }
 
     private HttpResponse<String> send(final String method, final String path, final String body) throws Exception {
+        return send(ClientSite.TOKEN, method, path, body);
+    }
+
+    private HttpResponse<String> send(final String token, final String method, final String path, final String body)
+            throws Exception {
         return http.send(
                 HttpRequest.newBuilder(URI.create(site.url + path))
                         .version(HttpClient.Version.HTTP_1_1)
-                        .header("Authorization", "Bearer " + ClientSite.TOKEN)
+                        .header("Authorization", "Bearer " + token)
                         .method(method, HttpRequest.BodyPublishers.ofString(body))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());

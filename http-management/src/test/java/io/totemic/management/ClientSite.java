@@ -21,6 +21,7 @@ import java.util.Optional;
 /** One real node that admits clients over HTTPS. */
 public final class ClientSite implements AutoCloseable {
     static final String TOKEN = "a-token-for-clients";
+    static final String OPERATORS = "a-token-for-operators";
 
     public final EmbeddedNode node;
     final Identity authority = Identity.authority("authority");
@@ -50,7 +51,8 @@ public final class ClientSite implements AutoCloseable {
         settings = ManagementSettings.at("127.0.0.1", plainPort)
                 .withAccess(new AccessSettings(Optional.of(https), Optional.empty(), false))
                 .withClientTokenFile(secret("clients", "\uFEFF" + TOKEN + "\r\n\r\nanother-token-for-clients\r\n"))
-                .withTokenFile(secret("operators", "a-token-for-operators"));
+                .withTokenFile(secret("operators", OPERATORS))
+                .writable();
         url = "https://127.0.0.1:"
                 + ManagementServer.serve(node.totemic(), settings)
                         .httpsAddress()
@@ -67,6 +69,11 @@ public final class ClientSite implements AutoCloseable {
         return TotemicClient.builder(url)
                 .tokenFile(directory.resolve("clients"))
                 .caFile(directory.resolve("ca"));
+    }
+
+    /** A client that may also destroy states. */
+    public ClientBuilder operator() {
+        return client().tokenFile(directory.resolve("operators"));
     }
 
     @Override

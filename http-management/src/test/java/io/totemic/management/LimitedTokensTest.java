@@ -56,6 +56,7 @@ final class LimitedTokensTest {
             "watch-topic",
             "count-jobs",
             "get-leader",
+            "check-name",
             "get-limits");
 
     private static ClientSite site;

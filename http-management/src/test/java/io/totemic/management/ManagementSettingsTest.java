@@ -7,6 +7,7 @@ package io.totemic.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,5 +38,14 @@ final class ManagementSettingsTest {
     @Test
     void shouldWriteIpv6InBrackets() {
         assertThat(ManagementSettings.at("::1", 7626).address()).isEqualTo("[::1]:7626");
+    }
+
+    @Test
+    void shouldNotBecomeWritableByAToken() {
+        final ManagementSettings guarded = ManagementSettings.defaults().withTokenFile(Path.of("token"));
+
+        assertThat(guarded.access().isWritable()).isFalse();
+        assertThat(guarded.writable().withTokenFile(Path.of("other")).access().isWritable())
+                .isTrue();
     }
 }

@@ -131,7 +131,7 @@ final class OpenApiTest {
         for (final var path : document.get("paths").properties()) {
             if (!streams.contains(path.getKey()) && path.getValue().has("get")) {
                 final HttpResponse<String> response = get(path.getKey().replace("{node}", "1"));
-                if (path.getValue().get("get").has("security")) {
+                if (!path.getValue().at("/get/x-needs").asText().matches("nothing|loopback .*")) {
                     assertThat(response.statusCode()).as(path.getKey()).isEqualTo(403);
                     continue;
                 }

@@ -48,7 +48,10 @@ final class StateRoutesTest {
             }
             final Path token = Files.writeString(Files.createTempFile(directory, "token", ""), TOKEN);
             ManagementServer.serve(
-                    node.totemic(), ManagementSettings.at("127.0.0.1", port).withTokenFile(token));
+                    node.totemic(),
+                    ManagementSettings.at("127.0.0.1", port)
+                            .withTokenFile(token)
+                            .writable());
             final List<String> names =
                     IntStream.range(100, 220).mapToObj(each -> "n" + each).toList();
             final Roles large = node.roles("a", names, Redundancy.of(1, 1).maxActive(110), new Roles.Listener() {});

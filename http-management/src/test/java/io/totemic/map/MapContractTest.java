@@ -60,7 +60,7 @@ final class MapContractTest {
     static void start(@TempDir final Path directory) throws Exception {
         final ClientSite site = new ClientSite(directory);
         node = site.node;
-        client = site.client().connect();
+        client = site.operator().connect();
     }
 
     @AfterAll

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The files, memory and threads that all services on one node share. Safe from any thread. */
@@ -145,10 +146,17 @@ public final class NodeResources implements Replicas.Source {
 
     /** What the types have to say about the states that serve on this node. */
     public List<StateType.Warning> warnings() {
+        return warnings(group -> true);
+    }
+
+    /** The same about some groups only. */
+    public List<StateType.Warning> warnings(final Predicate<String> groups) {
         final List<StateType.Warning> all = new ArrayList<>();
         for (final ReplicaRegistry.Inspection replica : registry.inspect()) {
             final String group = replica.status().group();
-            if (replica.status().isServing() && replica.status().reason().isEmpty()) {
+            if (groups.test(group)
+                    && replica.status().isServing()
+                    && replica.status().reason().isEmpty()) {
                 StateTypes.of(group)
                         .ifPresent(type -> all.addAll(type.warnings(
                                 StateTypes.kindOf(group).nameOf(group),

@@ -5,9 +5,12 @@
 package io.totemic.daemon.demo;
 
 import io.totemic.client.TotemicClient;
+import io.totemic.daemon.keys.KeyFile;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.map.NotDoneException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.Optional;
 final class KeepersStory {
 
     private static final String CLIENT_TOKEN = "client-token";
+    private static final String ADMITTED_CLIENTS = "client-tokens";
     private static final String OPERATOR_TOKEN = "operator-token";
     private static final long LIMIT_S = 60;
 
@@ -33,6 +37,10 @@ final class KeepersStory {
         this.cluster = cluster;
         this.narrator = narrator;
         clientToken = cluster.createToken(CLIENT_TOKEN);
+        // The data of a demonstration is there to be tried out, so its client may also destroy.
+        KeyFile.create(
+                clientToken.resolveSibling(ADMITTED_CLIENTS),
+                (Files.readString(clientToken) + " name=demo write=*").getBytes(StandardCharsets.US_ASCII));
         operatorToken = cluster.createToken(OPERATOR_TOKEN);
         servers = plan.nodes().stream()
                 .map(node -> "http://" + plan.http(node).address())
@@ -42,7 +50,7 @@ final class KeepersStory {
     /** For a child, which finds the tokens in its working directory. */
     static AccessSettings access() {
         return new AccessSettings(
-                Optional.empty(), Optional.of(Path.of(OPERATOR_TOKEN)), true, Optional.of(Path.of(CLIENT_TOKEN)));
+                Optional.empty(), Optional.of(Path.of(OPERATOR_TOKEN)), true, Optional.of(Path.of(ADMITTED_CLIENTS)));
     }
 
     void tell() throws IOException, InterruptedException {

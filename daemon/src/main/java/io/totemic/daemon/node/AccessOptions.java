@@ -30,13 +30,13 @@ final class AccessOptions {
     @Option(
             names = "--https-client-ca",
             paramLabel = "FILE",
-            description = "Authorities, as PEM, whose certificates admit clients to changes, entries and backups.")
+            description = "Authorities, as PEM, whose certificates count as the token of operators.")
     private Path clientAuthorities;
 
     @Option(
             names = "--http-token-file",
             paramLabel = "FILE",
-            description = "Bearer token that admits clients to changes, entries and backups.")
+            description = "Token of operators, for locks, entries and backups. Changes also need --http-writable.")
     private Path tokenFile;
 
     @Option(

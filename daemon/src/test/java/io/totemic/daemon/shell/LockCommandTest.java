@@ -161,7 +161,9 @@ final class LockCommandTest {
         final String node = " --node " + shell.keeper.httpUrl();
         final Path token = Files.writeString(directory.resolve("token"), Shell.OPERATOR);
 
-        assertThat(shell.run("data locks" + node).output()).containsPattern("shown +exclusive +migrator ");
+        assertThat(shell.run("data locks" + node).errors()).contains("keys of locks needs a token", "--token-file");
+        assertThat(shell.run("data locks" + node + " --token-file " + token).output())
+                .containsPattern("shown +exclusive +migrator ");
         final Matcher row = Pattern.compile("(\\w{16}) +migrator +\\S+ +attached +127.0.0.1 +\\w+ +\\ds +1 +0 ")
                 .matcher(shell.run("data sessions" + node).output());
         assertThat(row.find()).isTrue();

@@ -30,6 +30,7 @@ final class Shell implements AutoCloseable {
 
     final RunningNode keeper;
     final TotemicClient client;
+    final Path tokenOfOperators;
     private final Path directory;
     private final Path token;
     private final List<Process> started = new ArrayList<>();
@@ -37,6 +38,7 @@ final class Shell implements AutoCloseable {
     Shell(final Path directory) throws Exception {
         this.directory = directory;
         token = Files.writeString(Files.createTempFile(directory, "token", ""), "token-of-the-clients");
+        tokenOfOperators = Files.writeString(Files.createTempFile(directory, "token", ""), OPERATOR);
         final String text =
                 LoneNode.text(directory.resolve("state"), LoneNode.freeUdpPort()) + "totemic {\n keep: yes\n}\n";
         keeper = RunningNode.start(
@@ -45,7 +47,7 @@ final class Shell implements AutoCloseable {
                 ManagementSettings.parse(":0")
                         .withAccess(new AccessSettings(Optional.empty(), Optional.empty(), true))
                         .withClientTokenFile(token)
-                        .withTokenFile(Files.writeString(Files.createTempFile(directory, "token", ""), OPERATOR)),
+                        .withTokenFile(tokenOfOperators),
                 Instrumentation.NONE);
         client = TotemicClient.builder(keeper.httpUrl()).tokenFile(token).connect();
     }
@@ -77,6 +79,11 @@ final class Shell implements AutoCloseable {
 
     Result run(final String words, final String... more) throws Exception {
         return finish(start(words, more), "");
+    }
+
+    /** Runs {@code totemic data destroy} with these words, as an operator. */
+    Result destroy(final String words) throws Exception {
+        return run("data destroy --accept-data-loss --token-file " + tokenOfOperators + " " + words);
     }
 
     static Result finish(final Process process, final String input) throws Exception {

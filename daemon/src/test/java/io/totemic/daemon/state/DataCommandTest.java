@@ -63,7 +63,7 @@ final class DataCommandTest {
         }
         ManagementServer.serve(
                 cluster.node(1).totemic(),
-                ManagementSettings.at("127.0.0.1", port).withTokenFile(token));
+                ManagementSettings.at("127.0.0.1", port).withTokenFile(token).writable());
         node = " --node 127.0.0.1:" + port;
         withToken = node + " --token-file " + token;
     }
@@ -91,7 +91,8 @@ final class DataCommandTest {
     }
 
     private void awaitOutput(final String command, final String text) throws InterruptedException {
-        awaitUntil(() -> run(0, command + node).contains(text));
+        awaitUntil(() ->
+                run(0, command + (command.equals("locks") ? withToken : node)).contains(text));
     }
 
     @Test
@@ -123,7 +124,7 @@ final class DataCommandTest {
         assertThat(run(0, "entries cache" + withToken)).contains("a? ");
         assertThat(run(0, "entries totemic.map/cache" + withToken)).contains("a? ");
         assertThat(run(1, "entries a\u001b" + withToken)).contains("no map a? is open");
-        assertThat(run(0, "locks" + node)).containsPattern(" \\d\\d:\\d\\d:\\d\\d$");
+        assertThat(run(0, "locks" + withToken)).containsPattern(" \\d\\d:\\d\\d:\\d\\d$");
         final String recover = "recover totemic.map/cache --accept-data-loss";
         for (final String guarded : List.of("entries orders", "backup " + directory.resolve("a"), recover)) {
             assertThat(run(1, guarded + node)).contains("401");
@@ -162,7 +163,7 @@ final class DataCommandTest {
         awaitOutput("list", "dead=3,consumers=0");
         awaitOutput("list", "alerts topic yes 2 ");
         assertThat(run(0, "list" + node)).contains("import roles no 1 ", "redundant=1", "mails queue yes 3 ");
-        assertThat(run(0, "locks" + node)).doesNotContain("import");
+        assertThat(run(0, "locks" + withToken)).doesNotContain("import");
         assertThat(run(0, "events alerts" + withToken)).contains(" disk yes full");
         for (final String guarded : List.of(
                 "events alerts", "jobs mails", "jobs mails --dead", "retry mails b", "cancel mails b", "purge mails")) {

@@ -46,7 +46,7 @@ final class KeptCounterTest {
     void shouldBeKeptListedShownMeteredAndBackedUp() throws Exception {
         assumeTrue(Files.exists(Path.of("/usr/bin/chromedriver")), "needs Chromium and its driver");
         Files.copy(Path.of("corosync.conf"), directory.resolve("corosync.conf"));
-        writeSecret("clients", TOKEN);
+        writeSecret("clients", TOKEN + " name=admin write=*");
         writeSecret("operators", "a-token-for-operators");
         start();
 

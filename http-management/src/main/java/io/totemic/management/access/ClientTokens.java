@@ -53,7 +53,7 @@ record ClientTokens(Map<String, Rights> rightsByToken, List<String> mistakes) {
                 continue;
             }
             try {
-                final Rights rights = line.limits().isEmpty() ? Rights.ALL : rightsOf(line.limits());
+                final Rights rights = line.limits().isEmpty() ? Rights.PLAIN : rightsOf(line.limits());
                 require(
                         found.computeIfAbsent(line.token(), token -> rights).equals(rights),
                         "an earlier line gives this token other rights");

@@ -31,7 +31,7 @@ import org.apache.pekko.http.javadsl.model.SslSessionInfo;
 import org.slf4j.Logger;
 
 /**
- * Recognises those who may change something. The files are read for each request, so what is withdrawn stops working
+ * Recognises operators and clients. The files are read for each request, so what is withdrawn stops working
  * at once, also on open connections; a file that cannot be used admits nobody. {@link AdmittedClients} has the rules
  * for the tokens of clients. Safe from any thread.
  */
@@ -40,6 +40,8 @@ public final class Credentials {
 
     private static final Logger LOG = NodeLoggers.get("totemic.MAIN");
     private static final String BEARER = "Bearer ";
+    private static final List<String> OF_PROXIES =
+            List.of("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Proto", "X-Real-IP");
 
     private final AccessSettings settings;
     private final Map<Path, String> complaints = new ConcurrentHashMap<>();
@@ -51,13 +53,11 @@ public final class Credentials {
         this.settings = settings;
     }
 
-    /** Who has sent the request, for the log; empty if that is nobody who may change something. */
+    /** Who has sent the request, for the log; empty if that is no operator. */
     public Optional<String> senderOf(final HttpRequest request) {
         return request.getAttribute(AttributeKeys.sslSession)
                 .flatMap(this::subjectOf)
-                .or(() -> isPrivate(request) && hasToken(request)
-                        ? Optional.of("a holder of the token")
-                        : Optional.empty())
+                .or(() -> hasTokenOfOperators(request) ? Optional.of("a holder of the token") : Optional.empty())
                 .map(who -> who
                         + addressOf(request)
                                 .map(address -> " at " + Shown.address(address))
@@ -68,6 +68,12 @@ public final class Credentials {
     public static boolean isPrivate(final HttpRequest request) {
         return request.getAttribute(AttributeKeys.sslSession).isPresent()
                 || addressOf(request).filter(InetAddress::isLoopbackAddress).isPresent();
+    }
+
+    /** Whether a program on this host asks for itself. A proxy on this host says for whom it asks. */
+    public static boolean isOfThisHost(final HttpRequest request) {
+        return addressOf(request).filter(InetAddress::isLoopbackAddress).isPresent()
+                && OF_PROXIES.stream().noneMatch(name -> request.getHeader(name).isPresent());
     }
 
     /** Where the request has come from. */
@@ -86,6 +92,11 @@ public final class Credentials {
     /** The rights of the client that has sent the request; empty if it has no token for clients. */
     public Optional<Rights> rightsOf(final HttpRequest request) {
         return bearerOf(request).filter(given -> isPrivate(request)).flatMap(clients::rightsOf);
+    }
+
+    /** Whether the request has the token of operators, and nobody on the network could read it. */
+    public boolean hasTokenOfOperators(final HttpRequest request) {
+        return isPrivate(request) && hasToken(request);
     }
 
     /** When each token for clients was last used. */

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 
 /** Collects metrics with their names and descriptions. All names begin with {@code totemic_}. */
 final class MetricFamilies {
@@ -29,6 +30,19 @@ final class MetricFamilies {
     private static final double NS_PER_S = TimeUnit.SECONDS.toNanos(1);
 
     private final List<MetricSnapshot> all = new ArrayList<>();
+
+    private final BinaryOperator<String> shownValue;
+
+    /** {@code shownValue} gets the name and the value of each label, and must keep different values apart. */
+    MetricFamilies(final BinaryOperator<String> shownValue) {
+        this.shownValue = shownValue;
+    }
+
+    private Labels shown(final Labels labels) {
+        final Labels.Builder shown = Labels.builder();
+        labels.forEach(label -> shown.label(label.getName(), shownValue.apply(label.getName(), label.getValue())));
+        return shown.build();
+    }
 
     List<MetricSnapshot> all() {
         return List.copyOf(all);
@@ -47,8 +61,10 @@ final class MetricFamilies {
     void gauge(final String name, final String help, final Map<Labels, Double> values) {
         final GaugeSnapshot.Builder gauge =
                 GaugeSnapshot.builder().name(PREFIX + name).help(help);
-        values.forEach((labels, value) -> gauge.dataPoint(
-                GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
+        values.forEach((labels, value) -> gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                .labels(shown(labels))
+                .value(value)
+                .build()));
         all.add(gauge.build());
     }
 
@@ -75,8 +91,10 @@ final class MetricFamilies {
     void counter(final String name, final String help, final Map<Labels, Double> values) {
         final CounterSnapshot.Builder counter =
                 CounterSnapshot.builder().name(PREFIX + name).help(help);
-        values.forEach((labels, value) -> counter.dataPoint(
-                CounterDataPointSnapshot.builder().labels(labels).value(value).build()));
+        values.forEach((labels, value) -> counter.dataPoint(CounterDataPointSnapshot.builder()
+                .labels(shown(labels))
+                .value(value)
+                .build()));
         all.add(counter.build());
     }
 
@@ -90,7 +108,7 @@ final class MetricFamilies {
         final HistogramSnapshot.Builder histogram =
                 HistogramSnapshot.builder().name(PREFIX + name).help(help);
         values.forEach((labels, durations) -> histogram.dataPoint(HistogramDataPointSnapshot.builder()
-                .labels(labels)
+                .labels(shown(labels))
                 .classicHistogramBuckets(bucketsOf(durations))
                 .sum(durations.sumNs() / NS_PER_S)
                 .build()));

@@ -4,6 +4,7 @@
  */
 package io.totemic.management.metrics;
 
+import io.micrometer.core.instrument.Clock;
 import io.micrometer.core.instrument.Metrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -11,6 +12,7 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -31,23 +33,30 @@ import java.util.List;
  */
 public final class MetricsText implements AutoCloseable {
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final PrometheusMeterRegistry ofJvm = newRegistry();
+    private final PrometheusMeterRegistry withApplication = newRegistry();
     private final JvmGcMetrics collections = new JvmGcMetrics();
     private final ExpositionFormats formats = ExpositionFormats.init();
 
     /** Starts to measure the JVM. */
     public MetricsText() {
+        final CompositeMeterRegistry both = new CompositeMeterRegistry(Clock.SYSTEM, List.of(ofJvm, withApplication));
+        collections.bindTo(both);
+        new JvmMemoryMetrics().bindTo(both);
+        new JvmThreadMetrics().bindTo(both);
+        new ProcessorMetrics().bindTo(both);
+        new FileDescriptorMetrics().bindTo(both);
+        new UptimeMetrics().bindTo(both);
+        Metrics.addRegistry(withApplication);
+    }
+
+    private static PrometheusMeterRegistry newRegistry() {
+        final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         // Their names contradict Prometheus' conventions; process_cpu_usage and system_cpu_usage remain.
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
-        collections.bindTo(registry);
-        new JvmMemoryMetrics().bindTo(registry);
-        new JvmThreadMetrics().bindTo(registry);
-        new ProcessorMetrics().bindTo(registry);
-        new FileDescriptorMetrics().bindTo(registry);
-        new UptimeMetrics().bindTo(registry);
-        Metrics.addRegistry(registry);
+        return registry;
     }
 
     /** A text with its media type. */
@@ -56,12 +65,16 @@ public final class MetricsText implements AutoCloseable {
     /**
      * The metrics as text.
      *
+     * @param isWithApplication whether to add the meters of the application, whose tags may hold its data
      * @param accepted the header Accept of the request; empty for the plain format
      */
-    public Page write(final List<MetricSnapshot> ofNode, final String accepted) {
+    public Page write(final List<MetricSnapshot> ofNode, final boolean isWithApplication, final String accepted) {
         final MetricSnapshots.Builder all = MetricSnapshots.builder();
         ofNode.forEach(all::metricSnapshot);
-        registry.getPrometheusRegistry().scrape().forEach(all::metricSnapshot);
+        (isWithApplication ? withApplication : ofJvm)
+                .getPrometheusRegistry()
+                .scrape()
+                .forEach(all::metricSnapshot);
         final ExpositionFormatWriter writer = formats.findWriter(accepted);
         final ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
@@ -74,8 +87,9 @@ public final class MetricsText implements AutoCloseable {
 
     @Override
     public void close() {
-        Metrics.removeRegistry(registry);
+        Metrics.removeRegistry(withApplication);
         collections.close();
-        registry.close();
+        withApplication.close();
+        ofJvm.close();
     }
 }

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
@@ -36,16 +37,17 @@ public final class NodeMetrics {
     private static final double NS_PER_S = TimeUnit.SECONDS.toNanos(1);
     private static final double MS_PER_S = TimeUnit.SECONDS.toMillis(1);
 
-    private final MetricFamilies families = new MetricFamilies();
+    private final MetricFamilies families;
     private final MetricSources sources;
 
-    private NodeMetrics(final MetricSources sources) {
+    private NodeMetrics(final MetricSources sources, final BinaryOperator<String> shown) {
+        families = new MetricFamilies(shown);
         this.sources = sources;
     }
 
-    /** The metrics now. */
-    public static List<MetricSnapshot> of(final MetricSources sources) {
-        final NodeMetrics metrics = new NodeMetrics(sources);
+    /** The metrics now. {@code shown} gets the name and the value of a label, and returns the value to show. */
+    public static List<MetricSnapshot> of(final MetricSources sources, final BinaryOperator<String> shown) {
+        final NodeMetrics metrics = new NodeMetrics(sources, shown);
         metrics.ring();
         metrics.messages();
         metrics.quorum();

@@ -51,11 +51,18 @@ public final class NodeQuestion {
 
     /** Like the other method, with a socket that is not connected yet, and is closed afterwards. */
     public static HttpReply ask(final Socket socket, final String node, final String path) throws IOException {
+        return ask(socket, node, path, null);
+    }
+
+    /** The same with a token, or with null. */
+    static HttpReply ask(final Socket socket, final String node, final String path, final String token)
+            throws IOException {
         try (socket) {
             socket.setSoTimeout(TIMEOUT_MS);
             socket.connect(new InetSocketAddress(node.substring(0, node.lastIndexOf(':')), port(node)), TIMEOUT_MS);
             // With HTTP 1.0 the node closes the connection after its response and sends it in one piece.
-            final String request = "GET " + path + " HTTP/1.0\r\nHost: " + node + "\r\n\r\n";
+            final String request = "GET " + path + " HTTP/1.0\r\nHost: " + node
+                    + (token == null ? "" : "\r\nAuthorization: Bearer " + token) + "\r\n\r\n";
             socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
             return HttpReply.read(new BufferedInputStream(socket.getInputStream()));
         }

@@ -6,7 +6,9 @@ package io.totemic.management.status;
 
 import io.totemic.client.wire.ClientFolder;
 import io.totemic.client.wire.HttpReply;
+import io.totemic.client.wire.SavedText;
 import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.wire.TokenLine;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,12 +40,15 @@ public final class StatusClient {
     public static final String LEVEL = "Totemic-Level";
 
     private static final String USAGE = """
-            usage: totemic status [--json] [--node HOST:PORT] [--ca FILE] [--folder DIR] [--config FILE]
+            usage: totemic status [--json] [--node HOST:PORT] [--ca FILE] [--token-file FILE]
+                                  [--folder DIR] [--config FILE]
 
               --json             print JSON
               --node HOST:PORT   where the node serves HTTP, by default 127.0.0.1:7626;
                                  https://HOST:PORT for HTTPS
               --ca FILE          certificates to trust for HTTPS, by default those of Java
+              --token-file FILE  a token to send over HTTPS; without one, another host
+                                 sees no maps, queues and groups
               --folder DIR       ask the first keeper that answers, of a folder for
                                  clients or operators from totemic setup
               --config FILE      what to read if no node answers, by default
@@ -60,6 +65,8 @@ public final class StatusClient {
     private String node = NodeQuestion.DEFAULT_NODE;
     private String config;
     private Path authorities;
+    private Path tokenFile;
+    private String token;
     private ClientFolder folder;
 
     /** The nodes to ask if {@link #node} does not answer. */
@@ -105,7 +112,7 @@ public final class StatusClient {
                 case "-h", "--help" -> {
                     return "";
                 }
-                case "--node", "--ca", "--folder", "--config", "-c" -> {
+                case "--node", "--ca", "--token-file", "--folder", "--config", "-c" -> {
                     if (++i == arguments.size()) {
                         return "totemic status: " + argument + " needs a value\n";
                     }
@@ -113,6 +120,8 @@ public final class StatusClient {
                         node = arguments.get(i);
                     } else if (argument.equals("--ca")) {
                         authorities = Path.of(arguments.get(i));
+                    } else if (argument.equals("--token-file")) {
+                        tokenFile = Path.of(arguments.get(i));
                     } else if (argument.equals("--folder")) {
                         folder = new ClientFolder(Path.of(arguments.get(i)));
                     } else {
@@ -134,6 +143,16 @@ public final class StatusClient {
         if (authorities != null && !node.startsWith(HTTPS)) {
             return "totemic status: --ca needs --node https://HOST:PORT\n";
         }
+        if (tokenFile != null) {
+            if (!node.startsWith(HTTPS)) {
+                return "totemic status: --token-file needs --node https://HOST:PORT; on loopback, leave it out\n";
+            }
+            try {
+                token = TokenLine.firstIn(SavedText.decode(SavedText.read(tokenFile)));
+            } catch (final IOException | IllegalArgumentException unusable) {
+                return "totemic status: " + tokenFile + " cannot be used: " + unusable.getMessage() + "\n";
+            }
+        }
         return !NodeQuestion.isAddress(node) ? "totemic status: --node is " + node + ", must be HOST:PORT\n" : null;
     }
 
@@ -150,6 +169,10 @@ public final class StatusClient {
         if (authorities == null) {
             authorities = folder.caFile();
         }
+        // The folder of a monitoring plugin may have no token, since the exit status needs none.
+        if (tokenFile == null && Files.isReadable(folder.tokenFile())) {
+            tokenFile = folder.tokenFile();
+        }
     }
 
     private int print() {
@@ -157,7 +180,7 @@ public final class StatusClient {
         try {
             final String path = "/cluster/status?format=" + (isJson ? JSON : isColoured ? COLOUR : TEXT);
             final HttpReply answer = node.startsWith(HTTPS)
-                    ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path)
+                    ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path, token)
                     : NodeQuestion.ask(node, path);
             print(
                     isJson

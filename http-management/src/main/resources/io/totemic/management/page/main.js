@@ -9,6 +9,7 @@ import {Plots} from "./plots.js";
 import {Ring} from "./ring.js";
 import {Split} from "./split.js";
 import {drawState} from "./state.js";
+import {drawToken} from "./token.js";
 import {drawVotes} from "./votes.js";
 import {at, length, sentence} from "./words.js";
 
@@ -75,7 +76,7 @@ function connected(text, isLive) {
 }
 
 listen({
-  async onPicture(next) {
+  async onPicture(next, sight) {
     const isOther = picture?.journal !== next.journal;
     const hasGap = document.body.classList.contains("gone");
     picture = next;
@@ -85,7 +86,8 @@ listen({
     drawVotes(next);
     drawLinks(next);
     drawGroups(next);
-    drawState(next);
+    drawState(next, sight);
+    drawToken(sight);
     if (isOther || hasGap) {
       plots.reset((await fetchJson("cluster/rates"))?.samples ?? []);
     } else {
@@ -104,6 +106,13 @@ listen({
     setText(byId("sentence"), "The node does not respond.");
     setText(byId("reason"), `${sentence(reason)}.`);
     mark("gone", "Totemic: no answer");
+  },
+  onRefused(reason) {
+    connected("refused", false);
+    setText(byId("sentence"), "The node wants a token.");
+    setText(byId("announcement"), "The node wants a token");
+    setText(byId("reason"), `${sentence(reason)}.`);
+    drawToken("ring");
   },
   onGone(heardMs) {
     connected("trying again", false);

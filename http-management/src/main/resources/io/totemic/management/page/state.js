@@ -134,7 +134,10 @@ function elsewhere({kind, noun, stateName, nodes: openOn}) {
   return {kind, noun, name: stateName, openOn, size: null, usedBytes: null, counts: {}, warnings: []};
 }
 
-export function drawState({status}) {
+export function drawState({status}, sight) {
+  if (sight === "ring") {
+    return;
+  }
   names = new Map(status.nodes.map((node) => [node.nodeId, node.name]));
   drawBudget(budget, "All state together", status, "state");
   drawBudget(clients, "Memory for clients of this node", status, "clients");
@@ -147,6 +150,8 @@ export function drawState({status}) {
   });
   leaders.refresh({further: others.filter(({kind}) => LEADERS.includes(kind))});
   roles.refresh();
-  locks.refresh();
+  if (sight === "keys") {
+    locks.refresh();
+  }
   sessions.refresh({isKept: status.budgets.some((each) => each.name === "clients" && isNotable(each))});
 }

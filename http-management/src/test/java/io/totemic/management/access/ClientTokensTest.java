@@ -29,7 +29,7 @@ final class ClientTokensTest {
                 new Call.Access(true, "billing/"), new Call.Access(false, "geteilt/ä"), new Call.Access(false, ""));
         assertThat(tokens.mistakes()).isEmpty();
         assertThat(tokens.rightsByToken())
-                .isEqualTo(Map.of(TOKEN, new Rights("billing", grants, 20), PLAIN, Rights.ALL));
+                .isEqualTo(Map.of(TOKEN, new Rights("billing", grants, 20), PLAIN, Rights.PLAIN));
     }
 
     @ParameterizedTest

@@ -97,10 +97,10 @@ final class DeployedMetricsTest {
                         .build());
 
         try (MetricsText text = new MetricsText()) {
-            assertThat(text.write(metrics(), "").bytes())
+            assertThat(text.write(metrics(), true, "").bytes())
                     .asString(StandardCharsets.UTF_8)
                     .contains("totemic_ring_sequencer 0.0");
-            assertThat(text.write(metrics(journal), "").bytes())
+            assertThat(text.write(metrics(journal), true, "").bytes())
                     .asString(StandardCharsets.UTF_8)
                     .contains("totemic_ring_sequencer 3.0");
         }
@@ -141,7 +141,7 @@ final class DeployedMetricsTest {
 
         try (MetricsText text = new MetricsText()) {
             final Path page = Files.write(
-                    folder.resolve("metrics"), text.write(metrics(), "").bytes());
+                    folder.resolve("metrics"), text.write(metrics(), true, "").bytes());
             assertThat(promtool(page, "check", "metrics")).isEmpty();
         }
     }
@@ -204,33 +204,35 @@ final class DeployedMetricsTest {
         final ServiceMeter service = journal.host().service();
         service.onCall("get", ServiceMeter.Outcome.DONE, 1_000, false);
         service.readTokensFrom(() -> List.of(new ServiceMeter.TokenUse(1, "billing", 1_000)));
-        return NodeMetrics.of(new MetricSources(
-                "house",
-                view,
-                new TreeMap<>(),
-                new CpgCounters(0, 0, 0, false, 0, 0, 0, 0),
-                Duration.ofSeconds(1),
-                List.of(new Replicas.Status("orders", true, "")),
-                journal.page(),
-                journal.meter(),
-                journal.host(),
-                List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
-                new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
-                List.of(new StateUse("orders", "the map orders", Footprint.NONE, 0)),
-                Map.of("totemic.queue/mails", Map.of("dead", 1L, "consumers", 2L)),
-                List.of(new ClientUse(
-                        "0a",
-                        "web-3/4711",
-                        1,
-                        ClientUse.ATTACHED,
-                        10_000,
-                        List.of(),
-                        1,
-                        1,
-                        List.of("scheduler"),
-                        1,
-                        "127.0.0.1",
-                        1L,
-                        1L))));
+        return NodeMetrics.of(
+                new MetricSources(
+                        "house",
+                        view,
+                        new TreeMap<>(),
+                        new CpgCounters(0, 0, 0, false, 0, 0, 0, 0),
+                        Duration.ofSeconds(1),
+                        List.of(new Replicas.Status("orders", true, "")),
+                        journal.page(),
+                        journal.meter(),
+                        journal.host(),
+                        List.of(new SickNode(NodeId.of(3), Symptom.DATA_LOST)),
+                        new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0),
+                        List.of(new StateUse("orders", "the map orders", Footprint.NONE, 0)),
+                        Map.of("totemic.queue/mails", Map.of("dead", 1L, "consumers", 2L)),
+                        List.of(new ClientUse(
+                                "0a",
+                                "web-3/4711",
+                                1,
+                                ClientUse.ATTACHED,
+                                10_000,
+                                List.of(),
+                                1,
+                                1,
+                                List.of("scheduler"),
+                                1,
+                                "127.0.0.1",
+                                1L,
+                                1L))),
+                (label, value) -> value);
     }
 }

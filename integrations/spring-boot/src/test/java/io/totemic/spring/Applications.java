@@ -53,7 +53,7 @@ final class Applications implements AfterEachCallback {
     String startKeeper(final Path directory) throws IOException {
         final Path tokens = Files.writeString(
                 Files.createTempFile(directory, "tokens", ""),
-                PLAIN_TOKEN + "\n" + LIMITED_TOKEN + " name=billing write=billing/ read=common/\n");
+                PLAIN_TOKEN + " name=shop write=*\n" + LIMITED_TOKEN + " name=billing write=billing/ read=common/\n");
         final EmbeddedNode node = EmbeddedNode.startAlone(
                 ConfigFactory.parseMap(Map.of("totemic.replicas.keep", "off", ProxyLock.EXPECTED, "on")));
         started.push(node);

@@ -22,6 +22,7 @@ import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
 import io.totemic.spi.NodeServices;
+import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,16 +37,17 @@ import org.junit.jupiter.api.io.TempDir;
 final class StatePageTest {
 
     private static final long LIMIT_S = 60;
+    private static final String TOKEN = "a-token-for-operators";
 
     @Test
-    void shouldShowStateInPages() throws Exception {
+    void shouldShowStateInPages(@TempDir final Path folder) throws Exception {
         try (EmbeddedNode node = EmbeddedNode.startAlone();
                 Browser browser = new Browser(Browser.program().orElseThrow())) {
             final int port;
             try (ServerSocket free = new ServerSocket(0)) {
                 port = free.getLocalPort();
             }
-            ManagementServer.serve(node.totemic(), ManagementSettings.at("127.0.0.1", port));
+            ManagementServer.serve(node.totemic(), guarded(port, folder));
             node.map("visits", String.class, Long.class);
             node.election("billing");
             node.roles("import", List.of("eu", "us"), Redundancy.of(1, 1).maxActive(1), new Roles.Listener() {});
@@ -78,6 +80,12 @@ final class StatePageTest {
             // The group without a replica is all that a node has of an election that only other nodes have open.
             node.totemic().joinBytes(Candidate.ELECTIONS.groupOf("scheduler"), events -> {}, Runnable::run, 0);
             browser.await("#leaders", "schedulerknown only to node 1", LIMIT_S);
+            browser.await("#withheld", "Locks are shown only with a token", LIMIT_S);
+            assertThat(browser.evaluate("document.body.textContent").asText()).doesNotContain("order 29");
+            assertThat(browser.complaints()).isEmpty();
+            enter(browser, "another-token-than-that");
+            browser.await("#withheld", "does not know this token", LIMIT_S);
+            enter(browser, TOKEN);
             browser.await("#locks", "<b>order 29", LIMIT_S);
             browser.await("[aria-label=Locks] button:not([hidden])", "Next page", LIMIT_S);
             browser.evaluate("document.querySelector('[aria-label=Locks] button:last-child').click()");
@@ -106,7 +114,7 @@ final class StatePageTest {
                         .stateDirectory(folder)
                         .start();
                 Browser browser = new Browser(Browser.program().orElseThrow())) {
-            ManagementServer.serve(node.totemic(), ManagementSettings.at("127.0.0.1", 7749));
+            ManagementServer.serve(node.totemic(), guarded(7749, folder));
             final ReplicatedMap<String, String> payments = ReplicatedMap.open(
                     node.totemic(),
                     "payments",
@@ -122,6 +130,9 @@ final class StatePageTest {
             node.totemic().joinBytes("notifications", events -> {}, Runnable::run, 0);
 
             browser.open("http://127.0.0.1:7749/");
+            browser.await("#withheld", "only with a token", LIMIT_S);
+            enter(browser, TOKEN);
+            browser.await("#locks", "order/4711", LIMIT_S);
             browser.await("#replicas", "paymentsmap", LIMIT_S);
             browser.await("#leaders", "shop-1", LIMIT_S);
             browser.await("#locks", "order/4711defaultshop-1", LIMIT_S);
@@ -145,6 +156,16 @@ final class StatePageTest {
             browser.evaluate("document.querySelector('[aria-label^=Replicated] .unfold').click()");
             assertThat(browser.evaluate(shown).asText()).contains("payments", "settings");
         }
+    }
+
+    private static ManagementSettings guarded(final int port, final Path folder) throws IOException {
+        return ManagementSettings.at("127.0.0.1", port)
+                .withTokenFile(Files.writeString(Files.createTempFile(folder, "token", ""), TOKEN));
+    }
+
+    private static void enter(final Browser browser, final String token) throws Exception {
+        browser.evaluate("document.getElementById('token').value = '" + token + "'");
+        browser.evaluate("document.querySelector('#access button').click()");
     }
 
     private static void inspect(final Browser browser, final String state) throws Exception {
