@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -246,6 +247,17 @@ public interface TotemicNode {
         default String hostProblem() {
             return "";
         }
+
+        /** The value of {@code totemic.prefix}. */
+        NamePrefix prefix();
+
+        /**
+         * The name in the cluster of a state that the application is about to open. Its replica will refuse to begin if
+         * the prefix would hide a state that exists.
+         *
+         * @param groupOf gives the group of a name
+         */
+        String resolve(UnaryOperator<String> groupOf, String given);
 
         /** Spawns an actor that belongs to the node, and to no actor of the application. */
         <M> ActorRef<M> spawn(Behavior<M> behavior, String name);

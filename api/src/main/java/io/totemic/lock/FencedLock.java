@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Deadline;
 import io.totemic.lock.LockTable.Mode;
@@ -227,9 +228,18 @@ public final class FencedLock implements Lock {
         return hold == null ? 0 : hold.count(mode);
     }
 
-    /** The key under which this lock was requested. */
+    /**
+     * The key of this lock in full, which names the same lock and its fence in any call. With the prefix {@code shop/}
+     * that is {@code shop/tea} for {@code tea}, and {@code ../rates} for {@code ../rates}.
+     */
     public String key() {
-        return key;
+        return locks.fullNameOf(key);
+    }
+
+    /** The name in the cluster of the fence that this lock has in a map with this prefix. */
+    @InternalApi
+    public String fenceUnder(final NamePrefix ofMap) {
+        return locks.fenceOf(key, ofMap);
     }
 
     /** Whether this is a read lock, which several threads can hold at once. */

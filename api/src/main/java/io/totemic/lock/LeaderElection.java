@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.async.Activities;
@@ -57,7 +58,8 @@ public final class LeaderElection implements Election, AutoCloseable {
 
     private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
-        locks = Locks.open(totemic, Candidate.tableOf(name));
+        final String table = Candidate.tableOf(totemic.services().resolve(Candidate.ELECTIONS::groupOf, name));
+        locks = new Locks(LockEngine.get().open(totemic, table), NamePrefix.NONE, true);
         candidate = new Candidate(this::request, totemic.services().callbacks(), listener);
         candidate.stand();
         totemic.services().activities().add(Activities.Kind.OFFICE, this::isOver, this::closeAsync);

@@ -5,6 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.Engines;
+import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.LockTable.Mode;
@@ -23,6 +24,9 @@ public interface LockEngine {
 
     StateKind TABLES = new StateKind("locks", "lock table", "totemic.locks/");
 
+    /** The table that clients share with each {@code EmbeddedNode}. */
+    String DEFAULT_TABLE = "totemic.default";
+
     /** The explanations of a refusal that {@link Locks.NotHeld#isTakeoverPending} is true of. */
     String TAKEOVER =
             "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";
@@ -31,6 +35,21 @@ public interface LockEngine {
 
     static LockEngine get() {
         return Engines.create(LockEngine.class, "io.totemic.lock.engine.LockType");
+    }
+
+    /** The name in the cluster of a table that the application opens. */
+    static String resolve(final TotemicNode node, final String table) {
+        return table.equals(DEFAULT_TABLE) ? table : node.services().resolve(TABLES::groupOf, table);
+    }
+
+    /** All applications share the default table, so its keys have their prefixes. Any other has one in its name. */
+    static NamePrefix prefixOfKeys(final TotemicNode node, final String table) {
+        return table.equals(DEFAULT_TABLE) ? node.services().prefix() : NamePrefix.NONE;
+    }
+
+    /** Whether the keys of this table are also the names of its fences. Otherwise those need the prefix. */
+    static boolean namesFencesByKeys(final TotemicNode node, final String table) {
+        return table.equals(DEFAULT_TABLE) || !node.services().prefix().contains(table);
     }
 
     /** The calls to one table. {@link Locks} explains them. Safe from any thread. */

@@ -208,7 +208,7 @@ public final class LockTable {
      * @param name of the table, the same on all nodes
      */
     public static Behavior<Command> create(final TotemicNode node, final String name) {
-        return LockEngine.get().table(node, name, Optional.empty());
+        return LockEngine.get().table(node, resolve(node, name), Optional.empty());
     }
 
     /**
@@ -216,6 +216,15 @@ public final class LockTable {
      * lock carries its token.
      */
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration takeoverDelay) {
-        return LockEngine.get().table(node, name, Optional.of(takeoverDelay));
+        return LockEngine.get().table(node, resolve(node, name), Optional.of(takeoverDelay));
+    }
+
+    /** The keys in messages get no prefix, so in the default table they would name other locks than elsewhere. */
+    private static String resolve(final TotemicNode node, final String name) {
+        if (!LockEngine.prefixOfKeys(node, name).isEmpty()) {
+            throw new IllegalArgumentException("a node with a prefix cannot run the table " + name
+                    + " as an actor: use Locks.open, or give the table a name of your own");
+        }
+        return LockEngine.resolve(node, name);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -28,7 +29,14 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class Locks implements AutoCloseable {
 
     private final LockEngine.Table table;
-    private final ThreadLocks ofThreads = new ThreadLocks() {
+    private final NamePrefix keys;
+    private final ThreadLocks ofThreads;
+
+    private final class OfThreads extends ThreadLocks {
+        private OfThreads(final boolean namesFencesByKeys) {
+            super(keys, namesFencesByKeys);
+        }
+
         @Override
         protected ThreadLocks.Outcome await(final String key, final Mode mode, final Duration timeout) {
             return outcomeOf(table.acquireBlocking(key, mode, timeout).join());
@@ -37,17 +45,19 @@ public final class Locks implements AutoCloseable {
         @Override
         protected ThreadLocks.Outcome awaitInterruptibly(final String key, final Mode mode, final Duration timeout)
                 throws InterruptedException {
-            return outcomeOf(tryLock(key, mode, timeout));
+            return outcomeOf(awaitAttempt(key, mode, timeout));
         }
-    };
+    }
 
     /** The locks of the table on this node. Keep this object as long as the table. */
     public Locks(final ActorRef<Command> table) {
-        this(LockEngine.get().attach(table));
+        this(LockEngine.get().attach(table), NamePrefix.NONE, false);
     }
 
-    private Locks(final LockEngine.Table table) {
+    Locks(final LockEngine.Table table, final NamePrefix keys, final boolean namesFencesByKeys) {
         this.table = table;
+        this.keys = keys;
+        ofThreads = new OfThreads(namesFencesByKeys);
     }
 
     /**
@@ -61,7 +71,11 @@ public final class Locks implements AutoCloseable {
 
     /** The same on any node, such as one of the test kit. */
     public static Locks open(final TotemicNode totemic, final String name) {
-        return new Locks(LockEngine.get().open(totemic, name));
+        final String table = LockEngine.resolve(totemic, name);
+        return new Locks(
+                LockEngine.get().open(totemic, table),
+                LockEngine.prefixOfKeys(totemic, table),
+                LockEngine.namesFencesByKeys(totemic, table));
     }
 
     /** What became of a request for a lock. */
@@ -102,20 +116,22 @@ public final class Locks implements AutoCloseable {
      */
     public static final class Held implements Attempt, AutoCloseable {
 
+        private final String key;
         private final LockGrant caller;
         private final LockEngine.News news;
         private final Place token;
 
         @InternalApi
-        public Held(final LockGrant caller, final LockEngine.News news, final Place token) {
+        public Held(final String key, final LockGrant caller, final LockEngine.News news, final Place token) {
+            this.key = key;
             this.news = news;
             this.caller = caller;
             this.token = token;
         }
 
-        /** The key of the lock. */
+        /** The key of the lock, as {@link FencedLock#key} gives it. */
         public String key() {
-            return caller.key();
+            return key;
         }
 
         /** Greater than those of all earlier holders. */
@@ -190,7 +206,7 @@ public final class Locks implements AutoCloseable {
      * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
      */
     public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
-        return table.acquire(key, mode, patience, false);
+        return table.acquire(keys.resolve(key), mode, patience, false);
     }
 
     /**
@@ -199,7 +215,7 @@ public final class Locks implements AutoCloseable {
      */
     @InternalApi
     public CompletionStage<Attempt> acquireWithin(final String key, final Mode mode, final Duration timeout) {
-        return table.acquire(key, mode, Objects.requireNonNull(timeout, "timeout"), true);
+        return table.acquire(keys.resolve(key), mode, Objects.requireNonNull(timeout, "timeout"), true);
     }
 
     private ThreadLocks.Outcome outcomeOf(final Attempt attempt) {
@@ -220,6 +236,11 @@ public final class Locks implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
      */
     public Attempt tryLock(final String key, final Mode mode, final Duration patience) throws InterruptedException {
+        return awaitAttempt(keys.resolve(key), mode, patience);
+    }
+
+    private Attempt awaitAttempt(final String key, final Mode mode, final Duration patience)
+            throws InterruptedException {
         final CompletableFuture<Attempt> attempt = table.acquireBlocking(key, mode, patience);
         try {
             return attempt.get();
@@ -246,7 +267,7 @@ public final class Locks implements AutoCloseable {
     /** What this node knows of a lock. Sends nothing to other nodes. */
     public CompletionStage<LockTable.State> state(final String key) {
         LockTable.check(key, null);
-        return table.state(key);
+        return table.state(keys.resolve(key));
     }
 
     CompletionStage<Optional<Leader>> leader() {

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock;
 
+import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
@@ -23,7 +24,14 @@ public abstract class ThreadLocks {
 
     private final ThreadLocal<Map<String, Hold>> holds = ThreadLocal.withInitial(HashMap::new);
 
-    protected ThreadLocks() {}
+    private final NamePrefix keys;
+    private final boolean namesFencesByKeys;
+
+    /** {@link LockEngine#prefixOfKeys} and {@link LockEngine#namesFencesByKeys} explain the arguments. */
+    protected ThreadLocks(final NamePrefix keys, final boolean namesFencesByKeys) {
+        this.keys = keys;
+        this.namesFencesByKeys = namesFencesByKeys;
+    }
 
     /** The timeout is null for a thread that waits as long as necessary. */
     protected abstract Outcome await(String key, Mode mode, Duration timeout);
@@ -35,10 +43,19 @@ public abstract class ThreadLocks {
         LockTable.check(key, timeout);
     }
 
-    public final FencedReadWriteLock readWriteLock(final String key) {
+    public final FencedReadWriteLock readWriteLock(final String given) {
+        final String key = keys.resolve(given);
         check(key, null);
         return new FencedReadWriteLock(
                 new FencedLock(this, key, Mode.SHARED), new FencedLock(this, key, Mode.EXCLUSIVE));
+    }
+
+    final String fullNameOf(final String key) {
+        return keys.fullNameOf(key);
+    }
+
+    final String fenceOf(final String key, final NamePrefix ofMap) {
+        return namesFencesByKeys ? key : ofMap.resolve(key);
     }
 
     /** What the current thread has entered, by key. */

@@ -35,10 +35,9 @@ public final class FencedMap<K, V> {
     private final TypedMap<K, V> map;
     private final Fence fence;
 
-    FencedMap(final TypedMap<K, V> map, final String name, final Place token) {
+    FencedMap(final TypedMap<K, V> map, final Fence fence) {
         this.map = map;
-
-        fence = Fence.of(Objects.requireNonNull(name, "name"), Objects.requireNonNull(token, "token"));
+        this.fence = fence;
     }
 
     /** The entry under this key. The map first notes the token, so this takes as long as a write and a read. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -135,8 +136,12 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
 
     private final MapEngine.LocalStore<K, V> store;
 
-    private ReplicatedMap(final String name, final MapEngine.LocalStore<K, V> store, final Activities activities) {
-        super(name, store, activities);
+    private ReplicatedMap(
+            final String name,
+            final MapEngine.LocalStore<K, V> store,
+            final Activities activities,
+            final NamePrefix prefix) {
+        super(name, store, activities, prefix);
         this.store = store;
     }
 
@@ -154,16 +159,16 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     /** The same on any node, such as one of the test kit. */
     public static <K, V> ReplicatedMap<K, V> open(
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
-        return new ReplicatedMap<>(
-                name,
-                MapEngine.get().open(totemic, name, settings.on(totemic)),
-                totemic.services().activities());
+        final TotemicNode.Services services = totemic.services();
+        final String inCluster = services.resolve(MapStore.KIND::groupOf, name);
+        final var store = MapEngine.get().open(totemic, inCluster, settings.on(totemic));
+        return new ReplicatedMap<>(inCluster, store, services.activities(), services.prefix());
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
     public static <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final MapSettings<K, V> settings) {
-        return MapEngine.get().create(node, name, settings.on(node));
+        return MapEngine.get().create(node, node.services().resolve(MapStore.KIND::groupOf, name), settings.on(node));
     }
 
     /**
@@ -173,7 +178,10 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      */
     public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
         return new ReplicatedMap<>(
-                actor.path().name(), MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE), new Activities());
+                actor.path().name(),
+                MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE),
+                new Activities(),
+                NamePrefix.NONE);
     }
 
     /** The same, with the node and the settings of that actor. */
@@ -183,7 +191,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
         return new ReplicatedMap<>(
                 actor.path().name(),
                 MapEngine.get().attach(actor, node, choices.codec(), choices.timeout()),
-                node.services().activities());
+                node.services().activities(),
+                node.services().prefix());
     }
 
     /** The actor, for {@link Command}s. */

@@ -99,12 +99,21 @@ public interface SharedMap<K, V> extends AutoCloseable {
      * This map for the holder of a lock or an office. Once a later holder has read or written through such a view with
      * the same name, the map refuses the calls of this one. Making the view sends nothing.
      *
-     * @param name of the fence, 1 to 1 024 bytes. Use one name for each lock. If that is the key of the lock,
-     *     the map removes the fence by itself when it has long been unused
+     * @param name of the fence, 1 to 1 024 bytes, to which a prefix applies as to the key of a lock. Use one name for
+     *     each lock. If that is the key of the lock, the map removes the fence by itself when it has long been unused
      * @param token the fencing token of the grant
      * @throws IllegalArgumentException if the name is empty or too long, or the token is {@link Place#NONE}
      */
     FencedMap<K, V> fencedBy(String name, Place token);
+
+    /**
+     * The same for the grant that the current thread has, with the fence of {@link #asMap(FencedLock)}. Any thread may
+     * use the result.
+     *
+     * @throws IllegalArgumentException if this is a read lock
+     * @throws IllegalMonitorStateException if the thread has not taken the lock
+     */
+    FencedMap<K, V> fencedBy(FencedLock lock);
 
     /**
      * Forgets the highest token of this fence, so that earlier tokens may be accepted again. Until then, a fence counts

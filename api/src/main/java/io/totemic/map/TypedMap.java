@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.NamePrefix;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
@@ -35,10 +36,13 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     private final MapStore<K, V> store;
     private final Activities activities;
+    private final FenceNames fenceNames;
     private final FailedWrites failures;
     private final SharedHandle sharing;
 
-    public TypedMap(final String name, final MapStore<K, V> store, final Activities activities) {
+    public TypedMap(
+            final String name, final MapStore<K, V> store, final Activities activities, final NamePrefix prefix) {
+        fenceNames = new FenceNames(prefix);
         failures = new FailedWrites(MapStore.KIND.noun(), name);
         sharing = new SharedHandle(MapStore.KIND.noun(), name, activities);
         this.store = store;
@@ -171,12 +175,21 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public FencedMap<K, V> fencedBy(final String name, final Place token) {
-        return new FencedMap<>(this, name, token);
+        return new FencedMap<>(this, fenceNames.named(name).heldWith(token));
+    }
+
+    @Override
+    public FencedMap<K, V> fencedBy(final FencedLock lock) {
+        if (lock.isShared()) {
+            throw new IllegalArgumentException(
+                    "other threads may hold the read lock " + lock.key() + " too: use the write lock");
+        }
+        return new FencedMap<>(this, fenceNames.of(lock).heldWith(lock.token()));
     }
 
     @Override
     public CompletionStage<?> removeFence(final String name) {
-        final Fence removal = Fence.removalOf(name);
+        final Fence removal = fenceNames.named(name);
         return send(codec -> codec.encode(List.of()).fencedBy(removal), result -> null);
     }
 
@@ -213,8 +226,8 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public ConcurrentMap<K, V> asMap(final FencedLock lock) {
-        final var unused = Fence.removalOf(lock.key());
-        final BlockingMap<K, V> view = blocking().fencedBy(() -> Fence.of(lock.key(), lock.token()));
+        final Fence ofLock = fenceNames.of(lock);
+        final BlockingMap<K, V> view = blocking().fencedBy(() -> ofLock.heldWith(lock.token()));
         return lock.isShared()
                 ? view.readOnly("other threads may hold the read lock " + lock.key()
                         + " too: write through a view of the write lock")

@@ -31,7 +31,8 @@ public final class ReplicatedQueue {
     }
 
     private static <T> TypedQueue<T> open(
-            final TotemicNode node, final String name, final QueueSettings<T> settings, final boolean isShared) {
+            final TotemicNode node, final String given, final QueueSettings<T> settings, final boolean isShared) {
+        final String name = node.services().resolve(QueueStore.KIND::groupOf, given);
         final QueueEngine.Choices<T> choices = settings.on(node);
         final QueueStore queue = QueueEngine.get().open(node, name, choices, isShared);
         final TotemicNode.Services services = node.services();

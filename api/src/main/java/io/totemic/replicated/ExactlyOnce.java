@@ -8,6 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
@@ -56,6 +57,7 @@ public final class ExactlyOnce {
             final ReplicationSettings<S, C> settings,
             final PayloadCodec<R> results,
             final Duration patience) {
-        return ReplicaEngine.get().repeating(node, ReplicatedType.of(group, machine, settings, results, patience));
+        final String inCluster = node.services().resolve(UnaryOperator.identity(), group);
+        return ReplicaEngine.get().repeating(node, ReplicatedType.of(inCluster, machine, settings, results, patience));
     }
 }

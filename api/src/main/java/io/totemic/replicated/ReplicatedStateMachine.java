@@ -9,6 +9,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -180,6 +181,7 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return ReplicaEngine.get().plain(node, group, machine, settings);
+        return ReplicaEngine.get()
+                .plain(node, node.services().resolve(UnaryOperator.identity(), group), machine, settings);
     }
 }

@@ -40,14 +40,19 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
      */
     public static <T> ReplicatedTopic<T> open(
             final TotemicNode node, final String name, final TopicSettings<T> settings) {
-        return TopicEngine.get().open(node, name, settings.on(node), false);
+        return TopicEngine.get().open(node, resolve(node, name), settings.on(node), false);
     }
 
     /** Opens a further handle, which goes beside any other. Closing one of them leaves the others as they are. */
     @InternalApi
     public static <T> ReplicatedTopic<T> openShared(
             final TotemicNode node, final String name, final PayloadCodec<T> codec) {
-        return TopicEngine.get().open(node, name, TopicSettings.of(codec).on(node), true);
+        return TopicEngine.get()
+                .open(node, resolve(node, name), TopicSettings.of(codec).on(node), true);
+    }
+
+    private static String resolve(final TotemicNode node, final String name) {
+        return node.services().resolve(TopicStore.KIND::groupOf, name);
     }
 
     /**

@@ -136,7 +136,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
             final Collection<String> workloads,
             final Redundancy redundancy,
             final Roles.Listener listener) {
-        return Roles.open(totemic, resolve(name), workloads, redundancy, listener);
+        return Roles.open(totemic, name, workloads, redundancy, listener);
     }
 
     /** Whether the node has quorum and the state of all that is open: the answer to a readiness probe. */
@@ -151,7 +151,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
         return coordinator.resolve(name);
     }
 
-    /** The whole API, in which names have no {@linkplain NodeBuilder#prefix prefix}. */
+    /** The whole API. A name means the same there as here, also with a {@linkplain NodeBuilder#prefix prefix}. */
     public Totemic totemic() {
         return totemic;
     }

@@ -5,17 +5,17 @@
 package io.totemic.embedded;
 
 import com.typesafe.config.Config;
+import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.client.Coordinator;
 import io.totemic.client.Handles;
-import io.totemic.client.NamePrefix;
 import io.totemic.keeper.Keeper;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockEngine;
 import io.totemic.lock.Locks;
-import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
@@ -48,21 +48,21 @@ public final class NodeCoordinator implements Coordinator {
     /** Opens the lock table that all such nodes have, and lets the node keep the states of the cluster. */
     public NodeCoordinator(final TotemicNode totemic, final Config settings) {
         this.totemic = totemic;
-        prefix = NamePrefix.of(settings.getString(PREFIX));
+        prefix = totemic.services().prefix();
         if (settings.getBoolean(KEEP)) {
             Keeper.startBesideApplication(totemic);
         }
-        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
+        locks = Locks.open(totemic, LockEngine.DEFAULT_TABLE);
     }
 
     @Override
     public FencedLock lock(final String key) {
-        return locks.reentrantLock(resolve(key));
+        return locks.reentrantLock(key);
     }
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
-        return locks.readWriteLock(resolve(key));
+        return locks.readWriteLock(key);
     }
 
     String resolve(final String name) {
@@ -77,21 +77,22 @@ public final class NodeCoordinator implements Coordinator {
     public <K, V> ReplicatedMap<K, V> map(final String given, final Class<K> keys, final Class<V> values) {
         final String name = resolve(given);
         final Supplier<ReplicatedMap<K, V>> opener =
-                () -> ReplicatedMap.open(totemic, name, MapSettings.of(keys, values));
+                () -> ReplicatedMap.open(totemic, given, MapSettings.of(keys, values));
         return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
     }
 
     @Override
     public <T> WorkQueue<T> queue(final String given, final Class<T> type) {
         final String name = resolve(given);
-        final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, name, QueueSettings.of(type));
+        final Supplier<WorkQueue<T>> opener = () -> ReplicatedQueue.open(totemic, given, QueueSettings.of(type));
         return handles.open(QueueStore.KIND, name, List.of(type), WorkQueue::isClosed, opener);
     }
 
     @Override
     public <T> ReplicatedTopic<T> topic(final String given, final Class<T> values) {
         final String name = resolve(given);
-        final Supplier<ReplicatedTopic<T>> opener = () -> ReplicatedTopic.open(totemic, name, TopicSettings.of(values));
+        final Supplier<ReplicatedTopic<T>> opener =
+                () -> ReplicatedTopic.open(totemic, given, TopicSettings.of(values));
         return handles.open(TopicStore.KIND, name, List.of(values), ReplicatedTopic::isClosed, opener);
     }
 
@@ -99,7 +100,7 @@ public final class NodeCoordinator implements Coordinator {
     public synchronized LeaderElection election(final String given) {
         final String name = resolve(given);
         elections.values().removeIf(LeaderElection::isClosed);
-        return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, name));
+        return elections.computeIfAbsent(name, same -> LeaderElection.open(totemic, given));
     }
 
     @Override
@@ -109,7 +110,7 @@ public final class NodeCoordinator implements Coordinator {
         if (elections.containsKey(name)) {
             throw new IllegalStateException("this node stands in the election " + name + " already: close that first");
         }
-        elections.put(name, LeaderElection.open(totemic, name, listener));
+        elections.put(name, LeaderElection.open(totemic, given, listener));
         return elections.get(name);
     }
 

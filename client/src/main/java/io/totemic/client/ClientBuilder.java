@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.NamePrefix;
 import io.totemic.client.wire.ClientFolder;
 import io.totemic.client.wire.Limits;
 import io.totemic.client.wire.TlsSocket;

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.NamePrefix;
 import io.totemic.async.Deadline;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
@@ -56,7 +57,8 @@ final class ClientLocks extends ThreadLocks {
     private long lastId;
     private boolean isClosed;
 
-    ClientLocks(final Loop loop, final Attachment attachment) {
+    ClientLocks(final Loop loop, final Attachment attachment, final NamePrefix prefix) {
+        super(prefix, true);
         this.loop = loop;
         this.attachment = attachment;
         requests = new Lane(loop, attachment);

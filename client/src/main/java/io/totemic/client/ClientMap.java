@@ -182,7 +182,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                             edits,
                             writes.wantsFormer(),
                             !writes.hasChosenVersions(),
-                            Call.FenceField.of(writes.fence()),
+                            Call.FenceField.of(writes.fence(), session.version),
                             writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
                             null);
                 },

@@ -16,13 +16,15 @@ import java.util.concurrent.Executor;
  * protects, or pass on the token. Always release it, also after a loss. Safe from any thread.
  */
 public final class HeldLock implements Acquisition, AutoCloseable {
+    private final String key;
     private final LeasedLock lock;
     private final Executor callbacks;
     private final CompletableFuture<Void> suspended = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
 
     /** Called by the loop before the lock is granted. */
-    HeldLock(final LeasedLock lock, final Executor callbacks) {
+    HeldLock(final String key, final LeasedLock lock, final Executor callbacks) {
+        this.key = key;
         this.lock = lock;
         this.callbacks = callbacks;
         lock.onChange(() -> {
@@ -35,9 +37,9 @@ public final class HeldLock implements Acquisition, AutoCloseable {
         });
     }
 
-    /** The key of the lock. */
+    /** The key of the lock, as {@link io.totemic.lock.FencedLock#key} gives it. */
     public String key() {
-        return lock.key();
+        return key;
     }
 
     /** The fencing token, which is greater than those of all earlier holders. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.NamePrefix;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
@@ -166,7 +167,7 @@ public final class TotemicClient implements Coordinator {
         loop = new Loop(transport);
         attachment = new Attachment(loop, wish, new Parts());
         questions = new Lane(loop, attachment);
-        locks = new ClientLocks(loop, attachment);
+        locks = new ClientLocks(loop, attachment, prefix);
         watches = new ClientWatches(loop, attachment);
         exitHook = new ExitHook(
                 loop, attachment, activities, () -> undrained.stream().anyMatch(StateCalls::hasPendingWrites));
@@ -232,7 +233,7 @@ public final class TotemicClient implements Coordinator {
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
-        return locks.readWriteLock(prefix.resolve(key));
+        return locks.readWriteLock(key);
     }
 
     /**
@@ -268,13 +269,13 @@ public final class TotemicClient implements Coordinator {
         final Executor callbacks = loop.transport.callbacks();
         final Grant<T> reply = new Grant<>(dropped -> {
             if ((dropped instanceof Optional<?> maybe ? maybe.orElse(null) : dropped) instanceof HeldLock held
-                    && held.key().equals(key)) {
+                    && held.key().equals(prefix.fullNameOf(key))) {
                 held.close();
             }
         });
         loop.run(() -> {
             final LeasedLock lock = locks.request(wish);
-            final HeldLock held = new HeldLock(lock, callbacks);
+            final HeldLock held = new HeldLock(prefix.fullNameOf(key), lock, callbacks);
             reply.onAbandoned(lock::release);
             final var unused = lock.outcome.thenAcceptAsync(
                     outcome -> {
@@ -327,7 +328,7 @@ public final class TotemicClient implements Coordinator {
                 name,
                 types,
                 SharedMap::isClosed,
-                calls -> new TypedMap<>(calls.state.name(), store.apply(calls), activities));
+                calls -> new TypedMap<>(calls.state.name(), store.apply(calls), activities, prefix));
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import io.totemic.NamePrefix;
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.OwnProps;
@@ -23,11 +24,13 @@ import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.Reloading;
 import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,11 +39,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** Passes the requests of services and tools to the protocol actors of one node. */
 final class ServicesFacade implements NodeServices {
+
+    private static final String PREFIX = "totemic.prefix";
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final NodeRequests requests;
     private final QuorumFacade quorum;
     private final ApplicationSide application;
     private final NodeResources resources;
+    private final NamePrefix prefix;
     private final NodeJournal journal = new NodeJournal();
     private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
 
@@ -55,6 +61,7 @@ final class ServicesFacade implements NodeServices {
         this.quorum = quorum;
         this.application = application;
         this.resources = resources;
+        prefix = NamePrefix.of(application.system().settings().config().getString(PREFIX));
     }
 
     /** The start of a real node begins. A simulated node has no sockets, and never gets here. */
@@ -69,6 +76,22 @@ final class ServicesFacade implements NodeServices {
     @Override
     public CompletionStage<ClusterConfig> startedWith() {
         return startedWith.minimalCompletionStage();
+    }
+
+    @Override
+    public NamePrefix prefix() {
+        return prefix;
+    }
+
+    @Override
+    public String resolve(final UnaryOperator<String> groupOf, final String given) {
+        final String name = prefix.resolve(Objects.requireNonNull(given, "name"));
+        if (name.length() > given.length()) {
+            resources.hiddenStates().onOpening(groupOf.apply(name), groupOf.apply(given));
+        } else {
+            resources.hiddenStates().forget(groupOf.apply(name));
+        }
+        return name;
     }
 
     @Override

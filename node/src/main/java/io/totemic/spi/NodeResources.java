@@ -36,6 +36,7 @@ public final class NodeResources implements Replicas.Source {
     private final Activities activities = new Activities();
     private final HeldLocks heldLocks = new HeldLocks();
     private final FencingTokens fencingTokens = new FencingTokens();
+    private final HiddenStates hiddenStates = new HiddenStates();
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget(StateTypes::titleOf, new SizesFile(files));
     private final Keeping keeping = new Keeping();
@@ -129,6 +130,11 @@ public final class NodeResources implements Replicas.Source {
 
     public FencingTokens fencingTokens() {
         return fencingTokens;
+    }
+
+    /** The states that the prefix of this node may hide. */
+    public HiddenStates hiddenStates() {
+        return hiddenStates;
     }
 
     /** The states that are open on this node. */

@@ -102,6 +102,9 @@ public sealed interface Call {
     /** The first version in which the functions of a client get turns, and share the revisions of a write. */
     int FUNCTIONS_VERSION = 8;
 
+    /** The first version in which a fence can have a bare name. */
+    int BARE_FENCES_VERSION = 9;
+
     /** The first version in which a node tells whether a prefix would hide a state. */
     int BARE_NAMES_VERSION = 9;
 
@@ -732,6 +735,9 @@ public sealed interface Call {
 
         @Override
         public int sinceVersion() {
+            if (fence != null && fence.bareName() != null) {
+                return BARE_FENCES_VERSION;
+            }
             if (spareRevisions != null) {
                 return FUNCTIONS_VERSION;
             }
@@ -739,26 +745,34 @@ public sealed interface Call {
         }
     }
 
-    /** The fence of a {@link Write}: either the token of the caller, or the wish to forget the fence. */
-    record FenceField(String name, Place token, Boolean remove) {
+    /**
+     * The fence of a {@link Write}: either the token of the caller, or the wish to forget the fence.
+     *
+     * @param bareName the name without the prefix of the client, under which release 0.6 may have stored the fence
+     */
+    record FenceField(String name, Place token, Boolean remove, String bareName) {
         public FenceField {
             Limits.require(name != null, "name is missing");
             Limits.require((token != null) != Boolean.TRUE.equals(remove), "give either a token, or remove");
             final var unused = token == null ? Fence.removalOf(name) : Fence.of(name, token);
         }
 
-        /** Null for null. */
-        public static FenceField of(final Fence fence) {
-            if (fence == null) {
+        /** The field for a node that speaks this version; null for null. */
+        public static FenceField of(final Fence given, final int version) {
+            if (given == null) {
                 return null;
             }
+            final Fence fence = version < BARE_FENCES_VERSION ? given.asOfRelease06() : given;
+            final String bareName =
+                    fence.former() == null ? null : fence.former().text();
             return fence.isRemoval()
-                    ? new FenceField(fence.text(), null, true)
-                    : new FenceField(fence.text(), fence.token(), null);
+                    ? new FenceField(fence.text(), null, true, bareName)
+                    : new FenceField(fence.text(), fence.token(), null, bareName);
         }
 
         public Fence toFence() {
-            return token == null ? Fence.removalOf(name) : Fence.of(name, token);
+            final Fence fence = token == null ? Fence.removalOf(name) : Fence.of(name, token);
+            return bareName == null ? fence : fence.formerly(bareName, false);
         }
     }
 

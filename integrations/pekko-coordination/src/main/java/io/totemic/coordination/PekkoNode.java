@@ -71,10 +71,10 @@ final class PekkoNode implements Extension {
         return node;
     }
 
-    /** The locks behind the leases of this actor system. */
+    /** The locks behind the leases of this actor system. They need no prefix, since Pekko names them after the system. */
     synchronized Locks locks() {
         if (locks == null) {
-            locks = Locks.open(node, TABLE);
+            locks = Locks.open(node, node.services().prefix().fullNameOf(TABLE));
         }
         return locks;
     }

@@ -34,7 +34,8 @@ final class ClientClaims implements JobClaims {
 
     ClientClaims(final TotemicClient client) {
         this.client = client;
-        map = client.map(MAP, String.class, String.class);
+        // In full, because other applications on these keepers may have the map without a prefix.
+        map = client.map(client.resolve(MAP), String.class, String.class);
         // The keepers create a map at its first use, which the first job should not have to wait for.
         map.get("");
     }

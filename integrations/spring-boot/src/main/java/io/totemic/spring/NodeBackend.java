@@ -74,11 +74,11 @@ record NodeBackend(EmbeddedNode coordinator, Totemic totemic) implements Backend
 
     @Override
     public <T> TypedQueue<T> ownQueue(final String name, final PayloadCodec<T> codec) {
-        return ReplicatedQueue.openShared(totemic, resolve(name), codec);
+        return ReplicatedQueue.openShared(totemic, name, codec);
     }
 
     @Override
     public <T> TypedTopic<T> ownTopic(final String name, final PayloadCodec<T> codec) {
-        return ReplicatedTopic.openShared(totemic, resolve(name), codec);
+        return ReplicatedTopic.openShared(totemic, name, codec);
     }
 }

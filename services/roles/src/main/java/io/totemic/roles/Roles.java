@@ -142,11 +142,12 @@ public final class Roles implements AutoCloseable, OpenState {
     @InternalApi
     public static Roles open(
             final TotemicNode node,
-            final String name,
+            final String given,
             final Collection<String> workloads,
             final Redundancy redundancy,
             final Listener listener,
             final Executor executor) {
+        final String name = node.services().resolve(RolesType.KIND::groupOf, given);
         final String group = LockEngine.TABLES.nameOf(RolesType.KIND.checkedGroupOf(name));
         final SortedSet<String> names = checked(workloads);
         Objects.requireNonNull(redundancy, "redundancy");

@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.engine;
 
+import io.totemic.NamePrefix;
 import io.totemic.async.HeldLocks;
 import io.totemic.calls.PendingCalls;
 import io.totemic.lock.LockEngine;
@@ -64,6 +65,7 @@ final class Caller implements LockGrant, LockEngine.News {
 
     private final ActorRef<Command> table;
     private final String key;
+    private final NamePrefix keys;
     private final PendingCalls calls;
     private final PendingCalls.Call<Locks.Attempt> call;
     private final AtomicBoolean hasTableEnded;
@@ -88,12 +90,14 @@ final class Caller implements LockGrant, LockEngine.News {
     Caller(
             final ActorRef<Command> table,
             final String key,
+            final NamePrefix keys,
             final PendingCalls calls,
             final PendingCalls.Call<Locks.Attempt> call,
             final AtomicBoolean hasTableEnded) {
         this.hasTableEnded = hasTableEnded;
         this.table = table;
         this.key = key;
+        this.keys = keys;
         this.calls = calls;
         this.call = call;
     }
@@ -233,7 +237,7 @@ final class Caller implements LockGrant, LockEngine.News {
                 onDowngradeOver();
             }
             if (isFirst) {
-                call.answer(() -> new Locks.Held(this, this, granted.token()), this::release);
+                call.answer(() -> new Locks.Held(keys.fullNameOf(key), this, this, granted.token()), this::release);
             }
         } else if (event instanceof LockTable.NotGranted refused) {
             call.answer(() -> new Locks.NotHeld(refused.reason(), refused.explanation()));

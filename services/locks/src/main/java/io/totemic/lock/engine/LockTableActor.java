@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.engine;
 
+import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.async.HeldLocks;
 import io.totemic.calls.Callbacks;
@@ -131,6 +132,10 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private final Duration patienceMax;
 
     private final String name;
+
+    /** Makes the name of a fence from the key of its lock. */
+    private final NamePrefix fences;
+
     private final TimerScheduler<Command> timers;
     private final LockReplica<TableState, Change, Outcome> replica;
     private final TotemicNode node;
@@ -185,6 +190,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Duration delay) {
         super(context);
         this.name = name;
+        fences = LockEngine.namesFencesByKeys(node, name)
+                ? NamePrefix.NONE
+                : node.services().prefix();
         final Duration tick = context.getSystem().settings().config().getDuration("pekko.scheduler.tick-duration");
         patienceMax = Collections.min(List.of(PATIENCE_MAX, tick.multipliedBy(2_000_000_000)));
         this.timers = timers;
@@ -686,7 +694,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (effect.notice() == Notice.GRANTED) {
             shownTokens.show(
                     effect.requestNumber(),
-                    claim.key,
+                    fences.resolve(claim.key),
                     effect.token(),
                     tenure == null ? () -> false : tenure::isInForce);
         }

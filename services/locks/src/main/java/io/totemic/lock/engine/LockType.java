@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.engine;
 
+import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.Candidate;
@@ -38,7 +39,11 @@ public final class LockType implements StateType, LockEngine {
     @Override
     public Behavior<DistributedLock.Command> single(
             final TotemicNode node, final String name, final Optional<Duration> delay) {
-        return LockActor.create(node, name, delay.map(RingWatch::checked).orElse(null), Resumption.SAME_TOKEN);
+        return LockActor.create(
+                node,
+                node.services().resolve(SINGLES::groupOf, name),
+                delay.map(RingWatch::checked).orElse(null),
+                Resumption.SAME_TOKEN);
     }
 
     /** The lock of a singleton. The futures of a stopped instance go on, so the next instance needs a greater token. */
@@ -46,7 +51,7 @@ public final class LockType implements StateType, LockEngine {
             final TotemicNode node, final String name, final Optional<Duration> delay) {
         return LockActor.create(
                 node,
-                SINGLES.nameOf(SINGLETONS.groupOf(name)),
+                SINGLES.nameOf(SINGLETONS.groupOf(node.services().resolve(SINGLETONS::groupOf, name))),
                 delay.map(RingWatch::checked).orElse(null),
                 Resumption.GREATER_TOKEN);
     }
@@ -55,14 +60,15 @@ public final class LockType implements StateType, LockEngine {
     public TableCalls open(final TotemicNode node, final String name) {
         final String group = TABLES.checkedGroupOf(name);
         final NodeServices services = NodeServices.of(node);
+        final NamePrefix keys = LockEngine.prefixOfKeys(node, name);
         final Runnable onClose = services.registry().expect(group);
-        final var table = services.spawn(LockTable.create(node, name), "totemic-locks", ReplicaDispatcher.PROPS);
-        return services.openStates().open(group, false, () -> new TableCalls(table, onClose));
+        final var table = services.spawn(table(node, name, Optional.empty()), "totemic-locks", ReplicaDispatcher.PROPS);
+        return services.openStates().open(group, false, () -> new TableCalls(table, onClose, keys));
     }
 
     @Override
     public Table attach(final ActorRef<LockTable.Command> table) {
-        return new TableCalls(table, () -> {});
+        return new TableCalls(table, () -> {}, NamePrefix.NONE);
     }
 
     /** Stops the lock of this node, but not before this actor has stopped. */
@@ -93,6 +99,6 @@ public final class LockType implements StateType, LockEngine {
     /** A table that is opened again grants nothing for the takeover delay. */
     @Override
     public Optional<String> defaultGroup() {
-        return Optional.of(TABLES.groupOf(ProxyLock.DEFAULT_TABLE));
+        return Optional.of(TABLES.groupOf(LockEngine.DEFAULT_TABLE));
     }
 }

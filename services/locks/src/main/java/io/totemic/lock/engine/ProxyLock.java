@@ -28,9 +28,6 @@ public final class ProxyLock {
     /** The longest lease that the ring has not agreed on. All builds wait this long, so none may ever raise it. */
     public static final Duration LEASE_MAX = Duration.ofSeconds(2);
 
-    /** The lock table that clients share with each {@code EmbeddedNode}. */
-    public static final String DEFAULT_TABLE = "totemic.default";
-
     /** The setting with which the only node of a cluster waits for such leases at its start. */
     public static final String EXPECTED = "totemic.clients.expected";
 
@@ -73,7 +70,8 @@ public final class ProxyLock {
 
     /** Whether clients can have locks in the table of this name. */
     static boolean isOpenToClients(final String table) {
-        return table.equals(DEFAULT_TABLE) || LockEngine.TABLES.groupOf(table).startsWith(Candidate.ELECTIONS.prefix());
+        return table.equals(LockEngine.DEFAULT_TABLE)
+                || LockEngine.TABLES.groupOf(table).startsWith(Candidate.ELECTIONS.prefix());
     }
 
     private Locks.Attempt answer() {

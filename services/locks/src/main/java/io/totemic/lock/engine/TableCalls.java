@@ -4,6 +4,7 @@
  */
 package io.totemic.lock.engine;
 
+import io.totemic.NamePrefix;
 import io.totemic.async.Grant;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
@@ -58,9 +59,11 @@ public final class TableCalls implements LockEngine.Table, OpenState {
     private final PendingCalls calls = new PendingCalls();
     private final AtomicBoolean hasTableEnded = new AtomicBoolean();
     private final Runnable onClose;
+    private final NamePrefix keys;
 
-    TableCalls(final ActorRef<LockTable.Command> table, final Runnable onClose) {
+    TableCalls(final ActorRef<LockTable.Command> table, final Runnable onClose, final NamePrefix keys) {
         this.table = table;
+        this.keys = keys;
         this.onClose = onClose;
         calls.connect(table, new TableSignal.Attach(calls), STOPPED);
     }
@@ -69,7 +72,7 @@ public final class TableCalls implements LockEngine.Table, OpenState {
     public CompletionStage<Attempt> acquire(
             final String key, final Mode mode, final Duration timeout, final boolean isPunctual) {
         final Grant<Attempt> grant = new Grant<>(dropped -> {
-            if (dropped instanceof Locks.Held held && held.key().equals(key)) {
+            if (dropped instanceof Locks.Held held && held.key().equals(keys.fullNameOf(key))) {
                 held.close();
             }
         });
@@ -108,7 +111,7 @@ public final class TableCalls implements LockEngine.Table, OpenState {
         ThreadLocks.check(key, timeout);
         Objects.requireNonNull(mode, "mode");
         return call -> {
-            final Caller caller = new Caller(table, key, calls, call, hasTableEnded);
+            final Caller caller = new Caller(table, key, keys, calls, call, hasTableEnded);
             call.reply().onAbandoned(caller::release);
             onMade.accept(caller);
             table.tell(message.apply(new TableSignal.Call(caller, mode, timeout, origin)));

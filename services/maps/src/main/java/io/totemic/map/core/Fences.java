@@ -32,6 +32,18 @@ public record Fences(TreePMap<Bytes, Place> tokens, long bytes, Sweeps sweeps) {
         return !sweeps.equals(Sweeps.NONE) && (!tokens.containsKey(name) || sweeps.contains(name));
     }
 
+    /**
+     * The fence under the name by which this map knows it. One that release 0.6 has stored under a name without the
+     * prefix stays in use. No such fence can be swept, which tells it from that of another application's lock.
+     */
+    public Fence underStoredName(final Fence fence) {
+        final Bytes bare = fence.former() == null ? null : fence.former().name();
+        final Place ofBare = bare == null || sweeps.contains(bare) ? null : tokens.get(bare);
+        final boolean isBareAhead =
+                ofBare != null && ofBare.compareTo(tokens.getOrDefault(fence.name(), Place.NONE)) >= 0;
+        return new Fence(isBareAhead ? bare : fence.name(), fence.token());
+    }
+
     /** The highest token that a holder of this fence's lock may have used; {@link Place#NONE} if there is none. */
     Place latest(final Fence fence, final Testimony testimony) {
         final Place known = tokens.get(fence.name());

@@ -96,17 +96,29 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
         }
         hadGuards |= changes.addAll(guards);
+        final Fence fence = fenceOn(replica);
         return new MapCommand.Write(
                 changes,
                 limit.applyAsLong(state),
                 hints.withCanonicalKeys(areCanonical),
-                writes.fence(),
-                testimonyOn(replica));
+                fence,
+                testimonyOn(fence, replica));
+    }
+
+    private Fence fenceOn(final Observation<MapState> replica) {
+        final Fence fence = writes.fence();
+        if (fence == null || fence.former() == null) {
+            return fence;
+        }
+        // A former holder on a node of 0.6 may yet write for the first time, and must then meet our token.
+        if (fence.former().isGiven() && !replica.capabilities().has(Capability.RELEASE_0_7)) {
+            return fence.asOfRelease06();
+        }
+        return replica.view().state().fences().underStoredName(fence);
     }
 
     /** The state was observed before the lock is checked, so the lock was held after each sweep that it shows. */
-    private Testimony testimonyOn(final Observation<MapState> replica) {
-        final Fence fence = writes.fence();
+    private Testimony testimonyOn(final Fence fence, final Observation<MapState> replica) {
         if (fence == null || fence.isRemoval() || !MapCommand.Write.canTestifyWith(replica.capabilities()::has)) {
             return Testimony.NONE;
         }

@@ -19,6 +19,7 @@ import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.engine.core.Round;
+import io.totemic.spi.HiddenStates;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.RecordFiles;
 import java.util.List;
@@ -136,4 +137,10 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
     record CallDestroy<S, C, R>(Future<?> interest, Consumer<Answer<Void>> client) implements ReplicaSignal<S, C, R> {}
 
     record Close<S, C, R>() implements ReplicaSignal<S, C, R> {}
+
+    /** The node has told whether its prefix would hide a state. */
+    record NameJudged<S, C, R>(HiddenStates.Verdict verdict) implements ReplicaSignal<S, C, R> {}
+
+    /** It is time to ask the node again whether its prefix would hide a state. */
+    record NameDue<S, C, R>() implements ReplicaSignal<S, C, R> {}
 }

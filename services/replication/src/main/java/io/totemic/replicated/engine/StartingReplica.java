@@ -35,11 +35,14 @@ import io.totemic.replicated.engine.ReplicaSignal.FileWritten;
 import io.totemic.replicated.engine.ReplicaSignal.Joined;
 import io.totemic.replicated.engine.ReplicaSignal.LifeStored;
 import io.totemic.replicated.engine.ReplicaSignal.MemoryShort;
+import io.totemic.replicated.engine.ReplicaSignal.NameDue;
+import io.totemic.replicated.engine.ReplicaSignal.NameJudged;
 import io.totemic.replicated.engine.ReplicaSignal.NotJoined;
 import io.totemic.replicated.engine.ReplicaSignal.OfNode;
 import io.totemic.replicated.engine.ReplicaSignal.Probe;
 import io.totemic.replicated.engine.ReplicaSignal.QuorumChanged;
 import io.totemic.replicated.engine.ReplicaSignal.Sent;
+import io.totemic.spi.HiddenStates;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenStates;
@@ -74,6 +77,8 @@ final class StartingReplica<S, C, R> {
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     /** An actor stops some time after it was told to, so its successor may start first. */
     private static final Duration PREDECESSOR_STOPS_WITHIN = Duration.ofSeconds(1);
+
+    private static final Duration ASKS_ABOUT_NAME_AFTER = Duration.ofMillis(100);
 
     private static final String NOT_JOINED =
             "the replica has not joined its group yet, and too many commands are waiting for that";
@@ -168,6 +173,7 @@ final class StartingReplica<S, C, R> {
     private LogReplay.Loaded<S> loaded;
     private String refusal;
     private boolean isSecond;
+    private boolean isNameOpen;
 
     StartingReplica(
             final ActorContext<Command<S, C, R>> context,
@@ -211,12 +217,47 @@ final class StartingReplica<S, C, R> {
     }
 
     Behavior<Command<S, C, R>> start() {
+        if (hiddenStates().mayHide(group)) {
+            resources.registration().status(false, "it needs quorum to learn whether the prefix hides a state");
+            isNameOpen = true;
+            askAboutName();
+        } else {
+            begin();
+        }
+        return behavior();
+    }
+
+    private void begin() {
         if (settings.isDurable()) {
             load(resources.turn());
         } else {
             join();
         }
-        return behavior();
+    }
+
+    private HiddenStates hiddenStates() {
+        return resources.services().resources().hiddenStates();
+    }
+
+    private void askAboutName() {
+        context.pipeToSelf(
+                hiddenStates().verdictOn(node, group),
+                (verdict, failure) -> failure == null ? new NameJudged<>(verdict) : new NotJoined<>(failure));
+    }
+
+    private Behavior<Command<S, C, R>> onNameJudged(final HiddenStates.Verdict verdict) {
+        if (verdict instanceof HiddenStates.AskAgain) {
+            context.scheduleOnce(ASKS_ABOUT_NAME_AFTER, context.getSelf(), new NameDue<>());
+            return Behaviors.same();
+        }
+        isNameOpen = false;
+        if (verdict instanceof HiddenStates.Refuse refused) {
+            REPLICA.error("{}", refused.reason());
+            return refuse(refused.reason());
+        }
+        hiddenStates().forget(group);
+        begin();
+        return Behaviors.same();
     }
 
     private Behavior<Command<S, C, R>> behavior() {
@@ -313,6 +354,13 @@ final class StartingReplica<S, C, R> {
                     client,
                     memory,
                     takeLoaded())));
+        }
+        if (message instanceof NameJudged<S, C, R> judged) {
+            return isNameOpen ? onNameJudged(judged.verdict()) : Behaviors.same();
+        }
+        if (message instanceof NameDue<S, C, R>) {
+            askAboutName();
+            return Behaviors.same();
         }
         if (message instanceof FileRead<S, C, R> read) {
             return read.turn().equals(resources.turn()) && !isSecond ? onFileRead(read) : Behaviors.same();

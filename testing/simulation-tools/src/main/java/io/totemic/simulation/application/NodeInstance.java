@@ -8,9 +8,9 @@ import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
-import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
@@ -48,7 +48,7 @@ final class NodeInstance extends Instance {
         this.totemic = totemic;
         this.hosts = hosts;
         this.mapSettings = mapSettings;
-        locks = Locks.open(totemic, ProxyLock.DEFAULT_TABLE);
+        locks = Locks.open(totemic, LockEngine.DEFAULT_TABLE);
     }
 
     TotemicNode totemic() {

@@ -13,6 +13,7 @@ import io.totemic.client.wire.Limits;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.engine.ProxyLock;
@@ -64,7 +65,7 @@ final class SimulatedClientsTest {
     private void start(final SimulatedCluster given) {
         cluster = given.keepOn(2, 3).start().awaitOneRing();
         ofNode = ReplicatedMap.open(cluster.totemic(1), "it", KeptCluster.DURABLE);
-        locks = Locks.open(cluster.totemic(1), ProxyLock.DEFAULT_TABLE);
+        locks = Locks.open(cluster.totemic(1), LockEngine.DEFAULT_TABLE);
         cluster.runFor(A_WHILE);
     }
 
@@ -263,7 +264,7 @@ final class SimulatedClientsTest {
         start(given);
         cluster.act(new Action.Build(NodeId.of(1), Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL))));
         cluster.restart(1).awaitOneRing();
-        locks = Locks.open(cluster.totemic(1), ProxyLock.DEFAULT_TABLE);
+        locks = Locks.open(cluster.totemic(1), LockEngine.DEFAULT_TABLE);
         final SimulatedClient client = cluster.client(2);
         final var lock = client.totemic().acquire("a", Mode.EXCLUSIVE, null);
 

@@ -2,13 +2,14 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.client;
+package io.totemic;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.Shown;
 
 /**
  * Gives an application names of its own. With the prefix {@code billing/}, {@code mails} means {@code billing/mails}.
+ * Source: {@code docs/decisions/0175-a-name-means-one-thing.md}.
  */
 @InternalApi
 public final class NamePrefix {
@@ -38,11 +39,33 @@ public final class NamePrefix {
         return new NamePrefix(needsSlash ? text + "/" : text);
     }
 
-    /** The name in the cluster. One that has the prefix already, or is empty and so not allowed, stays as it is. */
+    /**
+     * The name in the cluster. One that has the prefix already, or is empty and so not allowed, stays as it is. Resolve
+     * a name only once, because the result of {@code ../rates} would get the prefix the second time.
+     */
     public String resolve(final String name) {
         if (prefix.isEmpty() || name.isEmpty() || name.startsWith(prefix)) {
             return name;
         }
         return name.startsWith(OUTSIDE) ? name.substring(OUTSIDE.length()) : prefix + name;
+    }
+
+    public boolean isEmpty() {
+        return prefix.isEmpty();
+    }
+
+    /** Whether this name in the cluster belongs to the application. Without a prefix, all do. */
+    public boolean contains(final String inCluster) {
+        return inCluster.startsWith(prefix);
+    }
+
+    /** The full name by which the application means this name in the cluster: {@link #resolve} leads back to it. */
+    public String fullNameOf(final String inCluster) {
+        return contains(inCluster) ? inCluster : OUTSIDE + inCluster;
+    }
+
+    /** The same without the prefix, as applications usually write it. */
+    public String shortNameOf(final String inCluster) {
+        return contains(inCluster) ? inCluster.substring(prefix.length()) : OUTSIDE + inCluster;
     }
 }
