@@ -25,6 +25,8 @@ if TYPE_CHECKING:
 
 _RETRY_PAUSE_MAX = 60
 _INT_MAX = 2**31 - 1
+# These pauses fill a day. They are the default of a node too, but a node of an earlier release has another one.
+_DEFAULT_RULES = {"ackWait": _INT_MAX, "maxAttempts": 154, "firstBackoff": 1, "maxBackoff": 600}
 
 
 @dataclass(frozen=True)
@@ -115,7 +117,7 @@ class Queue(State):
         """Runs up to `slots` jobs at once, each on a thread. A job is done when `handler` returns without an error.
 
         A job is dead after `max_attempts`, or if it fails `retry_for` seconds after its first attempt has begun.
-        Give at most one of the two. With neither, a job has five attempts.
+        Give at most one of the two. With neither, a job is tried again for a day.
         """
         if slots < 1:
             raise ValueError(f"slots is {slots}, must be at least 1")
@@ -143,7 +145,9 @@ class Queue(State):
 
 
 def _redelivery(max_attempts: int | None, retry_for: float | None) -> Json:
-    policy = {"ackWait": _INT_MAX, "maxAttempts": 5, "firstBackoff": 1, "maxBackoff": _RETRY_PAUSE_MAX}
+    if max_attempts is None and retry_for is None:
+        return dict(_DEFAULT_RULES)
+    policy = {**_DEFAULT_RULES, "maxBackoff": _RETRY_PAUSE_MAX}
     if retry_for is not None:
         if max_attempts is not None:
             raise ValueError("retry_for takes the place of max_attempts: give only one of the two")

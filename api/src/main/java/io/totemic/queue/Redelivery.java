@@ -11,21 +11,24 @@ import java.time.Duration;
 public final class Redelivery {
 
     /**
-     * 30 s for a job, five attempts, and a back-off that doubles from 1 s to at most a minute. A single bad job is dead
-     * after about 25 s. While many jobs fail and none succeeds, attempts do not count.
+     * A handler may take as long as it needs. A job that fails is tried again for a day, with a back-off that doubles
+     * from 1 s to ten minutes, and a run of a repeated job at least until the next one is due. A job is dead sooner if
+     * five processes were lost while they had it.
      */
-    public static final Redelivery DEFAULT = new Redelivery(RetryPolicy.DEFAULT);
+    public static final Redelivery DEFAULT = new Redelivery(RetryPolicy.DEFAULT, false);
 
-    /** Like {@link #DEFAULT}, but a handler may take as long as it needs; see {@link #withRenewal()}. */
-    public static final Redelivery RENEWING = DEFAULT.withRenewal();
+    /** The same as {@link #DEFAULT}. */
+    public static final Redelivery RENEWING = DEFAULT;
 
     final RetryPolicy policy;
+    private final boolean namesBackoff;
 
-    private Redelivery(final RetryPolicy policy) {
+    private Redelivery(final RetryPolicy policy, final boolean namesBackoff) {
         this.policy = policy.withAttemptsForItsTime();
+        this.namesBackoff = namesBackoff;
     }
 
-    /** A copy with another time after which a job is delivered again, although its handler still runs. */
+    /** A copy with a time after which a job is delivered again, although its handler still runs. */
     public Redelivery withAckWait(final Duration time) {
         return withAckWait(Seconds.of(time, "ackWait"));
     }
@@ -44,30 +47,41 @@ public final class Redelivery {
     }
 
     private Redelivery withAckWait(final int seconds) {
-        return with(new RetryPolicy(seconds, policy.maxAttempts(), policy.firstBackoff(), policy.maxBackoff()));
-    }
-
-    /** A copy with another number of attempts after which a job is dead. It replaces {@link #withRetriesFor}. */
-    public Redelivery withMaxAttempts(final int attempts) {
-        final var basic = new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), policy.maxBackoff());
-        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), null);
+        final var basic = new RetryPolicy(seconds, policy.maxAttempts(), policy.firstBackoff(), policy.maxBackoff());
+        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), policy.retryFor());
     }
 
     /**
-     * A copy under which a job is tried again for this time after its first attempt has begun, instead of five times. A
-     * job that fails later than that is dead, even during an outage. It replaces {@link #withMaxAttempts}.
+     * A copy with a number of attempts after which a job is dead. It replaces {@link #withRetriesFor}. Without
+     * {@link #withBackoff}, the back-off is then at most a minute.
+     */
+    public Redelivery withMaxAttempts(final int attempts) {
+        return withLimit(attempts, null);
+    }
+
+    /**
+     * A copy under which a job is tried again for this time after its first attempt has begun. A job that fails later
+     * than that is dead, even during an outage. It replaces {@link #withMaxAttempts}. Without {@link #withBackoff}, the
+     * back-off is then at most a minute.
      */
     public Redelivery withRetriesFor(final Duration time) {
-        return of(policy, policy.pauseAfterLoss(), policy.keepDead(), Seconds.of(time, "the time for retries"));
+        return withLimit(policy.maxAttempts(), Seconds.of(time, "the time for retries"));
+    }
+
+    private Redelivery withLimit(final int attempts, final Integer retryFor) {
+        final int maxBackoff = namesBackoff ? policy.maxBackoff() : RetryPolicy.SHORT_BACKOFF;
+        final var basic = new RetryPolicy(policy.ackWait(), attempts, policy.firstBackoff(), maxBackoff);
+        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), retryFor);
     }
 
     /** A copy with another pause after a handler has thrown. It doubles with each attempt, up to {@code max}. */
     public Redelivery withBackoff(final Duration first, final Duration max) {
-        return with(new RetryPolicy(
+        final var basic = new RetryPolicy(
                 policy.ackWait(),
                 policy.maxAttempts(),
                 Seconds.of(first, "the back-off"),
-                Seconds.of(max, "the back-off")));
+                Seconds.of(max, "the back-off"));
+        return new Redelivery(policyOf(basic, policy.pauseAfterLoss(), policy.keepDead(), policy.retryFor()), true);
     }
 
     /**
@@ -83,19 +97,20 @@ public final class Redelivery {
         return of(policy, policy.pauseAfterLoss(), Seconds.of(time, "the time"), policy.retryFor());
     }
 
-    private Redelivery with(final RetryPolicy basic) {
-        return of(basic, policy.pauseAfterLoss(), policy.keepDead(), policy.retryFor());
+    private Redelivery of(
+            final RetryPolicy basic, final Integer pauseAfterLoss, final Integer keepDead, final Integer retryFor) {
+        return new Redelivery(policyOf(basic, pauseAfterLoss, keepDead, retryFor), namesBackoff);
     }
 
-    private static Redelivery of(
+    private static RetryPolicy policyOf(
             final RetryPolicy basic, final Integer pauseAfterLoss, final Integer keepDead, final Integer retryFor) {
-        return new Redelivery(new RetryPolicy(
+        return new RetryPolicy(
                 basic.ackWait(),
                 basic.maxAttempts(),
                 basic.firstBackoff(),
                 basic.maxBackoff(),
                 pauseAfterLoss,
                 keepDead,
-                retryFor));
+                retryFor);
     }
 }

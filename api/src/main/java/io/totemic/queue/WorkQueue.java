@@ -132,15 +132,15 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** How many jobs there are, after all calls that were answered before this one. */
     CompletionStage<JobCounts> counts();
 
-    /** Like {@link #consume(int, Handler)}, but a handler may take as long as it needs. */
+    /** The same as {@link #consume(int, Handler)}. */
     default Subscription work(final int slots, final Handler<T> handler) {
-        return consume(slots, Redelivery.RENEWING, handler);
+        return consume(slots, handler);
     }
 
     /**
      * Has up to {@code slots} jobs handled at a time in this process. After the subscription is closed, running
-     * handlers finish as usual, and {@link Subscription#closeAsync} tells when they have. A handler has 30 s; to lift
-     * that limit, use {@link #work}.
+     * handlers finish as usual, and {@link Subscription#closeAsync} tells when they have. A handler may take as long
+     * as it needs.
      *
      * @throws IllegalArgumentException unless {@code slots} is 1 to 1 024
      * @throws IllegalStateException if the queue is closed, or has too many consumers in this process

@@ -69,9 +69,14 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
 
     /** As much of an error as a job keeps. */
     public static String shortened(final String error) {
-        if (error.length() <= TEXT_MAX) {
+        return shortened(error, TEXT_MAX);
+    }
+
+    /** At most so many characters, without half of a pair. */
+    public static String shortened(final String error, final int most) {
+        if (error.length() <= most) {
             return error;
         }
-        return error.substring(0, Character.isHighSurrogate(error.charAt(TEXT_MAX - 1)) ? TEXT_MAX - 1 : TEXT_MAX);
+        return error.substring(0, Character.isHighSurrogate(error.charAt(most - 1)) ? most - 1 : most);
     }
 }

@@ -27,7 +27,14 @@ public record RetryPolicy(
 
     private static final int PAUSE_AFTER_LOSS = 60;
 
-    public static final RetryPolicy DEFAULT = new RetryPolicy(30, 5, 1, 60);
+    /**
+     * The back-offs between these attempts fill a day. A time for retries would also run during an outage, and while no
+     * consumer is there, and so would give up a whole backlog.
+     */
+    public static final RetryPolicy DEFAULT = new RetryPolicy(UNLIMITED, 154, 1, 600);
+
+    /** The longest back-off of a consumer that limits its retries itself, and names no back-off. */
+    public static final int SHORT_BACKOFF = 60;
 
     public RetryPolicy {
         if (ackWait < 1) {
@@ -83,6 +90,11 @@ public record RetryPolicy(
                 pauseAfterLoss,
                 keepDead,
                 retryFor);
+    }
+
+    /** Whether the consumer has left it to the queue when to give a job up. */
+    public boolean hasDefaultLimit() {
+        return retryFor == null && maxAttempts == DEFAULT.maxAttempts;
     }
 
     /** Whether a job may have so many attempts. A time for retries takes the place of their number. */

@@ -8,7 +8,6 @@ import io.totemic.Totemic;
 import io.totemic.examples.ExampleSystem;
 import io.totemic.queue.Job;
 import io.totemic.queue.QueueSettings;
-import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.Schedule;
 import io.totemic.queue.WorkQueue;
@@ -33,7 +32,7 @@ public final class MailsNode {
         // A new queue begins when all three nodes have opened it, and people take their time to start them.
         final WorkQueue<Mail> mails = ReplicatedQueue.open(
                 Totemic.get(system), "mails", QueueSettings.of(Mail.class).withTimeout(Duration.ofMinutes(10)));
-        mails.consume(2, Redelivery.RENEWING, MailsNode::send);
+        mails.consume(2, MailsNode::send);
         ExampleSystem.showFailure(
                 mails.repeat("digest", new Mail("the digest"), Schedule.every(Duration.ofSeconds(20))));
         ExampleSystem.eachLine(system, line -> ExampleSystem.showFailure(mails.put(new Mail(line))));

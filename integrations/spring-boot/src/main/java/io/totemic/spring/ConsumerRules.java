@@ -46,10 +46,13 @@ final class ConsumerRules {
     Redelivery redelivery() {
         final Duration first = get(TotemicProperties.Jobs::firstBackoff)
                 .orElse(Duration.ofSeconds(RetryPolicy.DEFAULT.firstBackoff()));
+        final boolean namesLimit = get(TotemicProperties.Jobs::maxAttempts).isPresent()
+                || get(TotemicProperties.Jobs::retryFor).isPresent();
+        final int usualMaxS = namesLimit ? RetryPolicy.SHORT_BACKOFF : RetryPolicy.DEFAULT.maxBackoff();
         final Duration max = get(TotemicProperties.Jobs::maxBackoff)
-                .orElse(Collections.max(List.of(first, Duration.ofSeconds(RetryPolicy.DEFAULT.maxBackoff()))));
+                .orElse(Collections.max(List.of(first, Duration.ofSeconds(usualMaxS))));
         try {
-            Redelivery rules = Redelivery.RENEWING.withBackoff(first, max);
+            Redelivery rules = Redelivery.DEFAULT.withBackoff(first, max);
             rules = withLimitOfRetries(rules);
             rules = get(TotemicProperties.Jobs::timeLimit)
                     .map(rules::withRenewal)

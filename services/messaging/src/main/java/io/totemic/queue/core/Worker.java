@@ -7,6 +7,7 @@ package io.totemic.queue.core;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.data.ConsumerTerms;
+import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  * <pre>
  * stage     event                          next stage  effect
  * (none)    claimed, and a slot is free    RUNNING     start
+ * (none)    claimed, but lost too often    SETTLING    settle as rejected
  * (none)    claimed on an earlier node     RUNNING     start
  * (none)    claimed otherwise              SETTLING    settle as returned
  * RUNNING   the handler ends               SETTLING    settle as the handler says
@@ -47,6 +49,13 @@ public final class Worker {
         /** Sends the command, and calls {@link #onAnnounced} whatever becomes of it. */
         void announce(QueueCommand command);
     }
+
+    /** The end of a job that may be what ends the processes that run it. */
+    public static final JobEnd LOST_TOO_OFTEN =
+            JobEnd.of(Ending.REJECTED, "five processes were lost while they had it");
+
+    /** The default attempts would let such a job end one process after the other for hours. */
+    private static final int LOSSES_MAX = 5;
 
     private enum Stage {
         RUNNING,
@@ -108,12 +117,21 @@ public final class Worker {
             if (!isAdopting && (isClosed || handlers >= slots)) {
                 RareBranch.CLAIM_WITHOUT_A_FREE_SLOT.reach();
                 settle(job.claim(), JobEnd.RETURNED);
+            } else if (!isAdopting && isLostTooOften(job)) {
+                settle(job.claim(), LOST_TOO_OFTEN);
             } else {
                 handlers++;
                 stages.put(job.claim(), Stage.RUNNING);
                 out.start(job);
             }
         }
+    }
+
+    /** A dead job that is retried keeps its losses, but its attempts begin anew. */
+    private boolean isLostTooOften(final StoredJob job) {
+        return job.trail().losses() >= LOSSES_MAX
+                && job.attempts() > LOSSES_MAX
+                && terms.policy().hasDefaultLimit();
     }
 
     private Optional<QueueCommand> announcement(

@@ -96,7 +96,7 @@ final class LocalConsumers {
 
         @Override
         public void settle(final QueueCommand.Settlement settlement) {
-            unsent.add(settlement);
+            unsent.add(FailedRuns.amended(settlement, wish.terms().policy(), seen));
             settlers.put(settlement.claim(), this);
         }
 
@@ -124,6 +124,7 @@ final class LocalConsumers {
     private final Map<JobClaim, CompletableFuture<Boolean>> verdicts = new LinkedHashMap<>();
     private final Map<JobClaim, Local> settlers = new HashMap<>();
     private final List<QueueCommand.Settlement> unsent = new ArrayList<>();
+    private QueueState seen = QueueState.EMPTY;
 
     LocalConsumers(
             final Consumer<QueueSignal> self,
@@ -172,6 +173,7 @@ final class LocalConsumers {
     }
 
     void onState(final QueueState state, final GroupMember member) {
+        seen = state;
         // An offer that was given up as unconfirmed may still have been applied, after its worker was forgotten.
         for (final ConsumerId id : state.consumers()
                 .byId()

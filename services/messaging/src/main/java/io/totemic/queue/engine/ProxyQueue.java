@@ -98,6 +98,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
                         "queue",
                         "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND),
                 new ShownValues(),
+                new LongRuns(),
                 clock);
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec());
         replica = new ReplicatedService<>(
@@ -105,7 +106,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
                 ReplicatedType.of(group, machine, codecs, QueueCodecs.RESULTS, settings.timeout()),
                 this::onChange);
         actor = services.spawn(
-                QueueActor.create(node, KIND.nameOf(group), replica, clock, isReviewDue),
+                QueueActor.create(node, KIND.nameOf(group), replica, clock, machine.longRuns(), isReviewDue),
                 "totemic-queue",
                 ReplicaDispatcher.PROPS);
         actor.tell(new QueueSignal.Review());

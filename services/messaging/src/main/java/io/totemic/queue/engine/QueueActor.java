@@ -66,9 +66,10 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             final String name,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
+            final LongRuns longRuns,
             final AtomicBoolean isReviewDue) {
         return WholeSteps.only(Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new QueueActor(context, timers, node, name, replica, clock, isReviewDue))));
+                timers -> new QueueActor(context, timers, node, name, replica, clock, longRuns, isReviewDue))));
     }
 
     private QueueActor(
@@ -78,6 +79,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             final String name,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
             final InstantSource clock,
+            final LongRuns longRuns,
             final AtomicBoolean isReviewDue) {
         super(context);
         this.timers = timers;
@@ -88,7 +90,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         guests = new GuestConsumers(self, replica, this::send);
         timekeeper = new Timekeeper(node, clock, this::send);
         this.clock = clock;
-        log = new QueueLog(name);
+        log = new QueueLog(name, longRuns);
         timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
         hideTokens = NodeServices.of(node).resources().fencingTokens().addQueue(token -> isClaim(replica, token));

@@ -24,7 +24,11 @@ import java.util.stream.Stream;
 
 /** A queue as the lists, the page and the metrics show it. {@code values} decodes its jobs. */
 record QueueContent(
-        QueueState state, ShownValues values, Function<GroupMember, Optional<GuestView>> guests, long nowMs) {
+        QueueState state,
+        ShownValues values,
+        LongRuns longRuns,
+        Function<GroupMember, Optional<GuestView>> guests,
+        long nowMs) {
 
     record JobView(
             String id,
@@ -62,6 +66,12 @@ record QueueContent(
         named.put("failing", (long) state.consumers().failing().size());
         named.put("unattended", (long) survey.unattended());
         named.put("late", survey.late().count());
+        final long runningLong = state.jobs().in(Phase.CLAIMED).stream()
+                .filter(job -> longRuns.ageOf(job).isPresent())
+                .count();
+        if (runningLong > 0) {
+            named.put("runningLong", runningLong);
+        }
         named.put("oldestSeconds", TimeUnit.MILLISECONDS.toSeconds(survey.oldestReadyMs()));
         survey.nextRunMs().ifPresent(ms -> named.put("nextRunSeconds", TimeUnit.MILLISECONDS.toSeconds(ms)));
         if (state.isSecondEdition()) {
@@ -90,7 +100,7 @@ record QueueContent(
                 job.value().length(),
                 job.attempts(),
                 dueMs.orElse(job.dueMs()),
-                dueMs.isEmpty() ? "this node cannot follow the schedule" : job.error(),
+                dueMs.isEmpty() ? "this node cannot follow the schedule" : noteOn(job),
                 job.repetition() == null ? null : job.repetition().schedule(),
                 client.map(GuestView::host)
                         .or(() -> holder.map(GroupMember::node))
@@ -100,6 +110,12 @@ record QueueContent(
                 client.map(GuestView::name).orElse(null),
                 Objects.toString(Surveys.causeOf(job), null),
                 survey.diedMsOf(job));
+    }
+
+    private String noteOn(final StoredJob job) {
+        return longRuns.ageOf(job)
+                .map(age -> "it has been running for " + age.toMinutes() + " minutes")
+                .orElse(job.error());
     }
 
     private static String stateOf(final Phase phase) {

@@ -28,6 +28,7 @@ final class QueueLog {
     private static final int LOGGED_AT_LOOK = 2;
 
     private final String queue;
+    private final LongRuns longRuns;
     private long seen = -1;
     private int lines;
     private long leftOut;
@@ -35,7 +36,8 @@ final class QueueLog {
     private boolean isInOutage;
     private Set<String> late = Set.of();
 
-    QueueLog(final String queue) {
+    QueueLog(final String queue, final LongRuns longRuns) {
+        this.longRuns = longRuns;
         this.queue = Shown.text(queue);
     }
 
@@ -83,7 +85,7 @@ final class QueueLog {
             case RAN_OUT ->
                 QUEUE.warn(
                         "Queue {}: the claim of job {} has run out in {}, and its handler may still run. If it needs"
-                                + " more time, consume with Redelivery.RENEWING, or raise its time-limit",
+                                + " more time, raise or remove the time limit of its consumer",
                         queue,
                         job,
                         detail);
@@ -116,7 +118,18 @@ final class QueueLog {
         serving.ifPresent(survey -> {
             lookAtConsumers(survey.unattended());
             lookAtSchedules(survey);
+            longRuns.look(survey.state()).stream().limit(LINES_IN_PERIOD).forEach(this::logLongRun);
         });
+    }
+
+    private void logLongRun(final StoredJob job) {
+        QUEUE.warn(
+                "Queue {}: job {} has been running for {} minutes. If its handler hangs, restart the process that"
+                        + " totemic data jobs {} names",
+                queue,
+                Shown.text(job.id()),
+                LongRuns.LONG.toMinutes(),
+                Shown.word(queue));
     }
 
     private void lookAtConsumers(final int unattended) {

@@ -31,8 +31,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** {@link QueueState} as a replicated state machine. {@code values} and {@code clock} serve only operators. */
-record QueueMachine(StateLimit limit, ShownValues values, InstantSource clock)
+/** {@link QueueState} as a replicated state machine. Only operators need the last three fields. */
+record QueueMachine(StateLimit limit, ShownValues values, LongRuns longRuns, InstantSource clock)
         implements GrantingMachine,
                 HostingMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {
@@ -144,6 +144,6 @@ record QueueMachine(StateLimit limit, ShownValues values, InstantSource clock)
 
     @Override
     public Content contentOf(final QueueState state, final Function<GroupMember, Optional<GuestView>> guests) {
-        return new QueueContent(state, values, guests, clock.millis()).toContent();
+        return new QueueContent(state, values, longRuns, guests, clock.millis()).toContent();
     }
 }

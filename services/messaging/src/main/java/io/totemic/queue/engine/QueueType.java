@@ -79,6 +79,11 @@ public final class QueueType implements StateType, QueueEngine {
         if (counts.getOrDefault("late", 0L) > 0) {
             warnings.add(new Warning(queue + count(counts.get("late"), "late schedule") + "; see " + jobs, true));
         }
+        if (counts.containsKey("runningLong")) {
+            final String running = count(counts.get("runningLong"), "job") + " running for more than "
+                    + LongRuns.LONG.toMinutes() + " minutes";
+            warnings.add(new Warning(queue + running + "; see " + jobs, false));
+        }
         if (counts.getOrDefault("dead", 0L) > 0) {
             warnings.add(
                     new Warning(queue + count(counts.get("dead"), "dead job") + "; see " + jobs + " --dead", false));

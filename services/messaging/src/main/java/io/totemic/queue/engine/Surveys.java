@@ -12,6 +12,7 @@ import io.totemic.queue.core.JobTable;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Worker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +73,10 @@ record Surveys(QueueState state, long nowMs) {
 
     /** Null if it is not known. */
     static DeadJob.Cause causeOf(final StoredJob job) {
-        return job.detail() instanceof Detail.Death death ? death.cause() : null;
+        if (!(job.detail() instanceof Detail.Death death)) {
+            return null;
+        }
+        return job.error().startsWith(Worker.LOST_TOO_OFTEN.error()) ? DeadJob.Cause.LOST : death.cause();
     }
 
     /** Null if it is not known. A job that has no date yet has only just died. */

@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class QueueTarget implements FuzzTarget {
 
     private static final QueueMachine MACHINE =
-            new QueueMachine(null, new ShownValues(), InstantSource.fixed(Instant.EPOCH));
+            new QueueMachine(null, new ShownValues(), new LongRuns(), InstantSource.fixed(Instant.EPOCH));
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final GroupMember SENDER = new GroupMember(NodeId.of(1), 1);
     private static final Place PLACE = new Place(1, 1);
@@ -50,7 +50,7 @@ public final class QueueTarget implements FuzzTarget {
             new QueueCommand.Put(new NewJob("a", VALUE, 0, null, null), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob("b", VALUE, 0, null, "every PT1S"), 9_000, 0, 5),
             new QueueCommand.Put(new NewJob(null, VALUE, 0, 99L, null), 9_000, 1, 5),
-            new QueueCommand.Offer(1, 2, 0, false, ConsumerTerms.of(RetryPolicy.DEFAULT), List.of()),
+            new QueueCommand.Offer(1, 2, 0, false, ConsumerTerms.of(new RetryPolicy(30, 5, 1, 60)), List.of()),
             new QueueCommand.Put(new NewJob("a", VALUE, 0, null, null, true, "trace"), 9_000, 0, 5),
             new QueueCommand.Offer(
                     2,

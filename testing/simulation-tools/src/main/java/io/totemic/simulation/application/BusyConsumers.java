@@ -33,7 +33,8 @@ final class BusyConsumers implements CarelessUsers.Crowd {
     private static final Duration REST = Duration.ofSeconds(16);
 
     private static final int STEPS_PER_SHORT_JOB = 5;
-    private static final Redelivery BRISK = Redelivery.RENEWING.withBackoff(Duration.ZERO, Duration.ZERO);
+    private static final Redelivery BRISK =
+            Redelivery.DEFAULT.withMaxAttempts(5).withBackoff(Duration.ZERO, Duration.ZERO);
 
     /** Any other job is a short one, whose value is the time of its put. */
     private static final long EXPORT = -1;

@@ -7,6 +7,7 @@ package io.totemic.simulation.application;
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
 import io.totemic.map.Subscription;
+import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Job;
 import io.totemic.queue.Redelivery;
 import io.totemic.queue.Schedule;
@@ -23,7 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What one instance runs of the application that a {@link Deploy} replaces. Its rules for jobs are the default ones.
+ * What one instance runs of the application that a {@link Deploy} replaces. With an odd seed, its rules for jobs are
+ * the default ones, and its handlers give a bad job up. Otherwise the rules limit the attempts.
  */
 final class Release implements PayloadCodec<String> {
 
@@ -58,6 +60,7 @@ final class Release implements PayloadCodec<String> {
         int callsOfBroken;
     }
 
+    private static final int ATTEMPTS = 5;
     private static final Duration LONG_WORK = Duration.ofSeconds(35);
     private static final Duration WORK_MAX = Duration.ofMillis(400);
 
@@ -111,14 +114,19 @@ final class Release implements PayloadCodec<String> {
         final Map<String, Schedule> declared = isNew
                 ? Map.of(BEAT, NEW_BEAT)
                 : Map.of(BEAT, Schedule.every(OLD_PERIOD), RETIRED, Schedule.every(OLD_PERIOD));
-        consumers.add(jobs.consumeAsync(SLOTS, Redelivery.RENEWING, this::handle));
-        consumers.add(((TypedQueue<String>) timers).consumeDeclared(declared, id -> id, 1, Redelivery.RENEWING, job -> {
+        final Redelivery rules = hasDefaultRules() ? Redelivery.DEFAULT : Redelivery.DEFAULT.withMaxAttempts(ATTEMPTS);
+        consumers.add(jobs.consumeAsync(SLOTS, rules, this::handle));
+        consumers.add(((TypedQueue<String>) timers).consumeDeclared(declared, id -> id, 1, rules, job -> {
             if (!declared.containsKey(job.id())) {
                 reports.mistakes.add("Declarations: " + instance + " gets " + job.id() + ", which it does not declare");
             } else if (job.id().equals(BEAT)) {
                 reports.beats.put(job.due(), job.skipped());
             }
         }));
+    }
+
+    private boolean hasDefaultRules() {
+        return stage.cluster().seed() % 2 != 0;
     }
 
     /** Completes when all handlers have ended. */
@@ -132,6 +140,9 @@ final class Release implements PayloadCodec<String> {
 
     private CompletionStage<?> handle(final Job<String> job) {
         reports.callsOfBroken += isBroken ? 1 : 0;
+        if (hasDefaultRules() && Kind.of(job.value()) == Kind.BAD && job.attempt() >= ATTEMPTS) {
+            throw new DoNotRetryException("planted");
+        }
         if (isBroken || Kind.of(job.value()) == Kind.BAD) {
             throw new IllegalStateException("planted");
         }

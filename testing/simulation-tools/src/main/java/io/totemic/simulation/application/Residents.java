@@ -139,12 +139,13 @@ final class Residents {
 
     private void consume() {
         final WorkQueue<String> queue = owner.totemic().queue(NAME, String.class);
-        queue.consumeAsync(2, Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)), job -> {
-            if (++deliveries > 1) {
-                lose("its job");
-            }
-            return jobDone;
-        });
+        queue.consumeAsync(
+                2, Redelivery.DEFAULT.withAckWait(Duration.ofHours(1)).withMaxAttempts(5), job -> {
+                    if (++deliveries > 1) {
+                        lose("its job");
+                    }
+                    return jobDone;
+                });
         stage.resultOf(queue.put(""));
         await(() -> deliveries > 0, "the only consumer gets no job");
         finalChecks.add(() -> {

@@ -17,6 +17,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.queue.Due;
 import io.totemic.queue.QueueSettings;
+import io.totemic.queue.Redelivery;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.replicated.Place;
@@ -125,7 +126,10 @@ final class WaitingHistory implements History {
 
     private Services open(final TotemicNode node) {
         final WorkQueue<String> queue = ReplicatedQueue.open(node, NAME, QueueSettings.of(String.class));
-        queue.consume(4, job -> Optional.ofNullable(jobs.remove(job.value())).ifPresent(this::onEnded));
+        final Redelivery timed =
+                Redelivery.DEFAULT.withAckWait(Duration.ofSeconds(30)).withMaxAttempts(5);
+        queue.consume(
+                4, timed, job -> Optional.ofNullable(jobs.remove(job.value())).ifPresent(this::onEnded));
         return new Services(
                 ReplicatedMap.open(node, NAME, MapSettings.of(String.class, String.class)),
                 queue,

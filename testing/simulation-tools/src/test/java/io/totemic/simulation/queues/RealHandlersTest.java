@@ -99,7 +99,9 @@ final class RealHandlersTest {
         open(cluster);
         List.of(1, 2, 3).forEach(node -> shop.on(node)
                 .consumeAsync(
-                        2, job -> job.value().startsWith("bad") ? failure() : CompletableFuture.completedFuture(null)));
+                        2,
+                        Redelivery.DEFAULT.withMaxAttempts(5),
+                        job -> job.value().startsWith("bad") ? failure() : CompletableFuture.completedFuture(null)));
         IntStream.range(0, 300).forEach(number -> shop.on(1).put("bad " + number));
 
         shop.run(Duration.ofSeconds(35));
@@ -119,7 +121,7 @@ final class RealHandlersTest {
         List.of("fatal", "first", "second", "third")
                 .forEach(id -> shop.await(shop.on(1).put(id, "")));
 
-        while (shop.dead().isEmpty()) {
+        for (int loss = 0; loss < 5; loss++) {
             final SimulatedClient instance = cluster.client();
             final CompletableFuture<Void> end = new CompletableFuture<>();
             instance.totemic().queue("jobs", String.class).consumeAsync(4, Redelivery.RENEWING, job -> {
@@ -136,6 +138,8 @@ final class RealHandlersTest {
             instance.kill();
             shop.run(Duration.ofSeconds(30));
         }
+        shop.on(1).consume(1, job -> {});
+        shop.run(SECOND.multipliedBy(5));
 
         assertThat(shop.dead()).extracting(DeadJob::id).containsExactly("fatal");
         assertThat(shop.dead().get(0).cause()).isEqualTo(DeadJob.Cause.LOST);
@@ -186,7 +190,8 @@ final class RealHandlersTest {
         final WorkQueue<String> queue = cluster.seed() % 2 == 0
                 ? shop.on(2)
                 : cluster.client().totemic().queue("jobs", String.class);
-        queue.consumeAsync(4, Redelivery.DEFAULT.withMaxAttempts(cluster.seed() % 4 < 2 ? 1 : 5), job -> {
+        final Redelivery timed = Redelivery.DEFAULT.withAckWait(Duration.ofSeconds(30));
+        queue.consumeAsync(4, timed.withMaxAttempts(cluster.seed() % 4 < 2 ? 1 : 5), job -> {
             runs.incrementAndGet();
             return shop.work(Duration.ofSeconds(70));
         });
@@ -196,7 +201,7 @@ final class RealHandlersTest {
 
         assertThat(runs).hasValue(1);
         assertThat(shop.isEmpty()).isTrue();
-        assertThat(shop.log()).contains("the claim of job slow has run out", "Redelivery.RENEWING");
+        assertThat(shop.log()).contains("the claim of job slow has run out", "time limit");
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

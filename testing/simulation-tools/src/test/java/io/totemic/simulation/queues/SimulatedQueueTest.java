@@ -76,7 +76,7 @@ final class SimulatedQueueTest {
     /** Has the queue's only consumer take a job, and returns what ends its handler. */
     private CompletableFuture<Void> occupy(final WorkQueue<String> queue) {
         final CompletableFuture<Void> end = new CompletableFuture<>();
-        queue.consumeAsync(1, job -> {
+        queue.consumeAsync(1, Redelivery.DEFAULT.withAckWait(Duration.ofSeconds(30)), job -> {
             delivered.add(job);
             return end;
         });
@@ -88,7 +88,7 @@ final class SimulatedQueueTest {
     @SimulatedTest(seeds = 1)
     void shouldKeepDeadJobsUntilTheyAreRetriedOrCancelled(final SimulatedCluster given) {
         start(given);
-        final Subscription broken = second.consume(2, job -> {
+        final Subscription broken = second.consume(2, Redelivery.DEFAULT.withMaxAttempts(5), job -> {
             throw new IOException("no route");
         });
         first.put("a", "1");
@@ -113,7 +113,7 @@ final class SimulatedQueueTest {
         second.close();
         await(open(2, QueueSettings.of(Integer.class)).put(17));
         first.put("good");
-        first.consume(1, delivered::add);
+        first.consume(1, Redelivery.DEFAULT.withMaxAttempts(5), delivered::add);
 
         assertThat(awaitDelivery(1, SOON).value()).isEqualTo("good");
         cluster.runFor(A_WHILE);
