@@ -34,7 +34,7 @@ public interface QueueStore {
     /** The last two fields are null if they are not known. */
     record Dead(String id, Bytes value, int attempts, String error, DeadJob.Cause cause, Long diedMs) {}
 
-    /** {@code nextMs} is null if the node cannot follow the schedule. */
+    /** {@code nextMs} is null if the job is suspended, or the node cannot follow the schedule. */
     record Repeated(String id, String schedule, Long nextMs) {}
 
     /** The counts, a page of the dead jobs, and one of the repeated jobs. */

@@ -269,8 +269,8 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     /**
-     * Adds a consumer that declares all repeated jobs of its application. The queue removes a declared job once none of
-     * its consumers declares it any more.
+     * Adds a consumer that declares all repeated jobs of its application. A job that no consumer declares any more is
+     * suspended, and removed when its run has waited for a week.
      *
      * @param values gives the value of the job with an id
      */

@@ -6,10 +6,10 @@ package io.totemic.queue.data;
 
 import io.totemic.map.data.Bytes;
 
-/** A repeated job that exists for as long as a consumer declares it. */
+/** A repeated job that runs for as long as a consumer declares it. */
 public record Declaration(String id, Bytes value, String schedule) {
 
-    private static final int VALUE_BYTES_MAX = 1_024;
+    public static final int VALUE_BYTES_MAX = 1_024;
 
     public Declaration {
         if (schedule == null || value == null || value.length() > VALUE_BYTES_MAX) {

@@ -59,7 +59,7 @@ final class Declared {
         this.opener = opener;
     }
 
-    /** False for the consumer that only removes the schedules of an earlier release. */
+    /** False for the consumer that only suspends the schedules of an earlier release. */
     boolean hasMethods() {
         return !tasks.isEmpty();
     }

@@ -103,7 +103,7 @@ record DeclaredSchedules(
         try {
             final Schedule schedule = cron.isEmpty()
                     ? Schedule.every(DurationStyle.detectAndParse(every))
-                    : Schedule.cron(cron, zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(zone));
+                    : Schedule.cron(cron, ZoneId.of(zone.isEmpty() ? "UTC" : zone));
             final var unused = new Declaration(id, Bytes.of(new byte[0]), schedule.toString());
             return schedule;
         } catch (final IllegalArgumentException | DateTimeException wrong) {

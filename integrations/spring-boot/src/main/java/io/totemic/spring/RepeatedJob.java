@@ -20,8 +20,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * void report() { ... }
  * </pre>
  *
- * <p>The schedule is removed when no running instance declares it any more. All texts may contain placeholders and
- * expressions.
+ * <p>While no running instance declares the job, it is suspended. It is removed when a run has waited for a week. All
+ * texts may contain placeholders and expressions.
  */
 @Documented
 @Reflective
@@ -32,7 +32,7 @@ public @interface RepeatedJob {
     /** Six fields as for {@code @Scheduled}, or five as in a crontab. A dash turns the job off. */
     String cron() default "";
 
-    /** The time zone of {@link #cron}; by default that of the JVM, which must then be the same on all instances. */
+    /** The time zone of {@link #cron}; by default UTC, whatever the zones of the instances are. */
     String zone() default "";
 
     /** A fixed rate instead of {@link #cron}, such as {@code 10s} or {@code PT1H}. */

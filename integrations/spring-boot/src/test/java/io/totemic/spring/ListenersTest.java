@@ -179,7 +179,7 @@ final class ListenersTest {
 
     @Test
     @Tag("full")
-    void shouldDrainAClientAndRemoveTheScheduleWithTheLastAnnotation() throws IOException {
+    void shouldDrainAClientAndSuspendTheScheduleWithTheLastAnnotation() throws IOException {
         final int port = freePort();
         try (ConfigurableApplicationContext server = startServer(port)) {
             final Coordinator node = server.getBean(Coordinator.class);
@@ -195,7 +195,7 @@ final class ListenersTest {
             assertThat(await(repeated.schedules())).map(JobSchedule::id).containsExactly("Shop.report");
 
             final ConfigurableApplicationContext next = start(client);
-            awaitUntil(() -> await(repeated.schedules()).isEmpty());
+            awaitUntil(() -> await(repeated.schedules()).get(0).nextRun().isEmpty());
             next.close();
         }
     }

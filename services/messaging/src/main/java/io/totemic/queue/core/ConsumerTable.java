@@ -4,6 +4,7 @@
  */
 package io.totemic.queue.core;
 
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
@@ -47,6 +48,11 @@ public record ConsumerTable(
                 failing.minus(consumer.id()),
                 sound - (consumer.isSound() ? 1 : 0),
                 bytes - consumer.bytes());
+    }
+
+    /** The ids of all but the {@linkplain ScheduleGuard guards}. */
+    public Stream<ConsumerId> ofApplications() {
+        return byId.keySet().stream().filter(id -> !ScheduleGuard.hasNumber(id.number()));
     }
 
     /** Whether a consumer takes jobs, now or when one of its handlers has ended. */

@@ -12,7 +12,7 @@ import java.util.List;
 
 /**
  * The rules by which repeated jobs follow what consumers declare. While no consumer declares anything, as when all
- * instances are stopped, the jobs stay as they are.
+ * instances are stopped, the jobs stay as they are. {@link ScheduleGuard} keeps them while other instances run.
  */
 final class Declarations {
 

@@ -23,7 +23,7 @@ final class Dispatch {
     private static final int RECONSIDERED_AT_TICK = 256;
 
     /** The consumer for which a last attempt waits may hang. After so many ticks, any that is not failing will do. */
-    private static final int PATIENCE = 300;
+    static final int PATIENCE = 300;
 
     /** A claim under a time for retries ends within so many ticks, 17 years, because only then do ticks count. */
     private static final int TIMED_CLAIM_MAX = RetryPolicy.UNLIMITED / 4;

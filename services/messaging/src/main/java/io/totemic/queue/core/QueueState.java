@@ -68,7 +68,7 @@ public record QueueState(
     @Override
     public long nextEnd() {
         if (!jobs.in(Phase.FOLLOWING).isEmpty()
-                || !jobs.in(Phase.HELD_BACK).isEmpty()
+                || !jobs.in(Phase.HELD_BACK).stream().allMatch(job -> Suspensions.isSuspended(this, job))
                 || consumers.isAnyRestingAt(tick)) {
             return tick + 1;
         }

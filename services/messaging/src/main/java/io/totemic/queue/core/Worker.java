@@ -210,6 +210,16 @@ public final class Worker {
         isClosed = true;
     }
 
+    /** Whether the replicas have its declarations, or will get them. */
+    public boolean declaresJobs() {
+        return terms.repeats() != null && !isOver();
+    }
+
+    /** Whether it has declarations, and would offer them if the replicas lacked them. */
+    public boolean isAboutToDeclare() {
+        return terms.repeats() != null && !isClosed;
+    }
+
     public boolean hasHandlers() {
         return handlers > 0;
     }

@@ -7,6 +7,7 @@ package io.totemic.queue.engine;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.Suspensions;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.GuestCall;
@@ -36,13 +37,16 @@ final class GuestConsumers {
 
     private final ActorRef<QueueSignal> actor;
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
+    private final Suspensions suspensions;
     private final BiConsumer<QueueCommand, Optional<GuestCall>> sender;
     private final Map<Visit, Hosted> byVisit = new LinkedHashMap<>();
 
     GuestConsumers(
             final ActorRef<QueueSignal> actor,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
+            final Suspensions suspensions,
             final BiConsumer<QueueCommand, Optional<GuestCall>> sender) {
+        this.suspensions = suspensions;
         this.actor = actor;
         this.replica = replica;
         this.sender = sender;
@@ -63,7 +67,7 @@ final class GuestConsumers {
     private Hosted host(final Visit visit) {
         final Consumer<QueueSignal> self = signal -> actor.tell(new QueueSignal.OfGuest(visit, signal));
         final Optional<GuestCall> guest = Optional.of(GuestCall.of(visit));
-        return new Hosted(new LocalConsumers(self, replica, command -> sender.accept(command, guest)));
+        return new Hosted(new LocalConsumers(self, replica, suspensions, command -> sender.accept(command, guest)));
     }
 
     void review() {

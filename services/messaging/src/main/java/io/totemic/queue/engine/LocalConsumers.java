@@ -12,7 +12,9 @@ import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.ScheduleGuard;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Suspensions;
 import io.totemic.queue.core.Worker;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
@@ -59,6 +61,12 @@ final class LocalConsumers {
             }
         }
 
+        /** Without a guard, the first offer of this consumer would remove the repeated jobs that it lacks. */
+        boolean awaitsGuard(final QueueState state, final GroupMember member) {
+            return worker.isAboutToDeclare()
+                    && !state.consumers().byId().containsKey(new ConsumerId(member, wish.consumer()));
+        }
+
         void onState(final QueueState state, final GroupMember member) {
             worker.onState(state, member);
             if (!state.isSecondEdition() && !hasWarned && needsSecondEdition(wish.terms())) {
@@ -77,13 +85,14 @@ final class LocalConsumers {
         public void start(final StoredJob job) {
             final CompletableFuture<Boolean> verdict = new CompletableFuture<>();
             verdicts.put(job.claim(), verdict);
+            final StoredJob run = suspensions.withMissedRuns(job);
             wish.receiver()
                     .onDelivery(new Delivery(
                             job.claim(),
                             job.value(),
                             job.attempts(),
                             job.dueMs(),
-                            () -> Timekeeper.skippedBy(job),
+                            () -> Timekeeper.skippedBy(run),
                             job.trail().context(),
                             verdict,
                             this));
@@ -120,6 +129,8 @@ final class LocalConsumers {
     private final Consumer<QueueSignal> self;
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final Consumer<QueueCommand> send;
+    private final Suspensions suspensions;
+    private final ScheduleGuard guard;
     private final Map<Long, Local> byNumber = new LinkedHashMap<>();
     private final Map<JobClaim, CompletableFuture<Boolean>> verdicts = new LinkedHashMap<>();
     private final Map<JobClaim, Local> settlers = new HashMap<>();
@@ -129,7 +140,10 @@ final class LocalConsumers {
     LocalConsumers(
             final Consumer<QueueSignal> self,
             final ReplicatedService<QueueState, QueueCommand, QueueResult> replica,
+            final Suspensions suspensions,
             final Consumer<QueueCommand> send) {
+        this.suspensions = suspensions;
+        guard = new ScheduleGuard(suspensions, send);
         this.self = self;
         this.replica = replica;
         this.send = send;
@@ -179,7 +193,7 @@ final class LocalConsumers {
                 .byId()
                 .subMap(new ConsumerId(member, 0), new ConsumerId(member, Long.MAX_VALUE))
                 .keySet()) {
-            if (!byNumber.containsKey(id.number())) {
+            if (!byNumber.containsKey(id.number()) && !ScheduleGuard.hasNumber(id.number())) {
                 add(new QueueSignal.Consume(
                         id.number(), 0, ConsumerTerms.of(RetryPolicy.DEFAULT), false, none -> {}, () -> {}));
                 byNumber.get(id.number()).worker.close();
@@ -190,7 +204,12 @@ final class LocalConsumers {
                         state.jobs().byId().get(settlement.claim().id()))
                 .filter(job -> job.phase() == Phase.ORPHANED)
                 .isPresent());
-        byNumber.values().forEach(local -> local.onState(state, member));
+        final boolean isGuarded = guard.onState(state, member, workers().anyMatch(Worker::declaresJobs));
+        for (final Local local : byNumber.values()) {
+            if (isGuarded || !local.awaitsGuard(state, member)) {
+                local.onState(state, member);
+            }
+        }
         sendSettlements(settlement -> true);
     }
 
@@ -217,9 +236,9 @@ final class LocalConsumers {
 
     private void onAnswered(final QueueCommand command, final Optional<QueueResult> result) {
         if (command instanceof QueueCommand.Offer offer) {
-            worker(offer.consumer()).ifPresent(Worker::onAnnounced);
+            onAnnounced(offer.consumer());
         } else if (command instanceof QueueCommand.Withdraw withdraw) {
-            worker(withdraw.consumer()).ifPresent(Worker::onAnnounced);
+            onAnnounced(withdraw.consumer());
         } else if (command instanceof QueueCommand.Settle settle) {
             if (result.orElse(null) instanceof QueueResult.Accepted accepted) {
                 for (int i = 0; i < settle.settlements().size(); i++) {
@@ -229,6 +248,13 @@ final class LocalConsumers {
                 unsent.addAll(settle.settlements());
             }
         }
+    }
+
+    private void onAnnounced(final long number) {
+        if (ScheduleGuard.hasNumber(number)) {
+            guard.onAnnounced();
+        }
+        worker(number).ifPresent(Worker::onAnnounced);
     }
 
     private void onSettled(final QueueCommand.Settlement settlement, final boolean isAccepted) {

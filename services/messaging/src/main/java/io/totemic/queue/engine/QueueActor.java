@@ -12,6 +12,7 @@ import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
+import io.totemic.queue.core.Suspensions;
 import io.totemic.queue.core.Worker;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
@@ -50,6 +51,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     private final ReplicatedService<QueueState, QueueCommand, QueueResult> replica;
     private final AtomicBoolean isReviewDue;
     private final ActorRef<QueueSignal> self;
+    private final Suspensions suspensions = new Suspensions();
     private final LocalConsumers consumers;
     private final GuestConsumers guests;
     private final Timekeeper timekeeper;
@@ -86,9 +88,9 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         this.replica = replica;
         this.isReviewDue = isReviewDue;
         self = context.getSelf();
-        consumers = new LocalConsumers(self::tell, replica, this::send);
-        guests = new GuestConsumers(self, replica, this::send);
-        timekeeper = new Timekeeper(node, clock, this::send);
+        consumers = new LocalConsumers(self::tell, replica, suspensions, this::send);
+        guests = new GuestConsumers(self, replica, suspensions, this::send);
+        timekeeper = new Timekeeper(node, clock, suspensions, this::send);
         this.clock = clock;
         log = new QueueLog(name, longRuns);
         timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
@@ -181,6 +183,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         if (hasEnded) {
             consumers.onStopped();
         } else if (isServing && !(stage == Stage.DRAINED && replica.isClosed())) {
+            suspensions.onState(now.view().state());
             consumers.onState(now.view().state(), now.view().self());
             log.onState(now.view().state());
             timekeeper

@@ -62,16 +62,18 @@ record QueueContent(
         named.put("ready", (long) counts.ready());
         named.put("claimed", (long) counts.claimed());
         named.put("dead", (long) counts.dead());
-        named.put("consumers", (long) state.consumers().byId().size());
+        named.put("consumers", state.consumers().ofApplications().count());
         named.put("failing", (long) state.consumers().failing().size());
         named.put("unattended", (long) survey.unattended());
         named.put("late", survey.late().count());
         final long runningLong = state.jobs().in(Phase.CLAIMED).stream()
                 .filter(job -> longRuns.ageOf(job).isPresent())
                 .count();
-        if (runningLong > 0) {
-            named.put("runningLong", runningLong);
-        }
+        named.put("runningLong", runningLong);
+        named.put("suspended", survey.suspended().count());
+        // Few queues have such jobs, and tables show each figure that is there.
+        named.remove("runningLong", 0L);
+        named.remove("suspended", 0L);
         named.put("oldestSeconds", TimeUnit.MILLISECONDS.toSeconds(survey.oldestReadyMs()));
         survey.nextRunMs().ifPresent(ms -> named.put("nextRunSeconds", TimeUnit.MILLISECONDS.toSeconds(ms)));
         if (state.isSecondEdition()) {
@@ -95,7 +97,7 @@ record QueueContent(
         final Optional<Long> dueMs = job.repetition() == null ? Optional.of(job.dueMs()) : survey.nextRunOf(job);
         return new JobView(
                 job.id(),
-                stateOf(job.phase()),
+                survey.isSuspended(job) ? "suspended" : stateOf(job.phase()),
                 display.text().apply(() -> values.decode(job.value().content().clone())),
                 job.value().length(),
                 job.attempts(),

@@ -7,6 +7,7 @@ package io.totemic.queue.engine;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.core.Notices;
+import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
 import java.time.Duration;
@@ -35,6 +36,7 @@ final class QueueLog {
     private int unattendedLooks;
     private boolean isInOutage;
     private Set<String> late = Set.of();
+    private Set<String> suspended = Set.of();
 
     QueueLog(final String queue, final LongRuns longRuns) {
         this.longRuns = longRuns;
@@ -92,12 +94,7 @@ final class QueueLog {
             case LOST -> QUEUE.warn("Queue {}: job {} has lost an attempt, because {}", queue, job, detail);
             case RESCHEDULED -> QUEUE.info("Queue {}: the schedule of job {} changes {}", queue, job, detail);
             case UNDECLARED ->
-                QUEUE.warn(
-                        "Queue {}: job {} ({}) is removed, because no running instance declares it. If only some"
-                                + " instances are to run it, declare it on all, and disable the other consumers",
-                        queue,
-                        job,
-                        detail);
+                QUEUE.info("Queue {}: job {} ({}) is removed, because no instance declares it", queue, job, detail);
             case NO_ROOM ->
                 QUEUE.warn(
                         "Queue {}: job {} cannot get the schedule \"{}\", because the queue is full. Make room, and"
@@ -118,8 +115,27 @@ final class QueueLog {
         serving.ifPresent(survey -> {
             lookAtConsumers(survey.unattended());
             lookAtSchedules(survey);
+            lookAtSuspensions(survey);
             longRuns.look(survey.state()).stream().limit(LINES_IN_PERIOD).forEach(this::logLongRun);
         });
+    }
+
+    /** A job that a release has dropped looks the same as one whose worker is missing, so this is said only once. */
+    private void lookAtSuspensions(final Surveys survey) {
+        final Set<String> before = suspended;
+        final List<String> now = survey.suspended()
+                .filter(job -> job.phase() == Phase.HELD_BACK)
+                .limit(LINES_IN_PERIOD)
+                .map(StoredJob::id)
+                .toList();
+        suspended = Set.copyOf(now);
+        now.stream()
+                .filter(id -> !before.contains(id))
+                .forEach(id -> QUEUE.warn(
+                        "Queue {}: repeated job {} is due, but no running instance declares it. The run is made if one"
+                                + " starts within a week, and otherwise the job is removed",
+                        queue,
+                        Shown.text(id)));
     }
 
     private void logLongRun(final StoredJob job) {

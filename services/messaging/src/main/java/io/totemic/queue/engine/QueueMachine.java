@@ -91,7 +91,8 @@ record QueueMachine(StateLimit limit, ShownValues values, LongRuns longRuns, Ins
 
     @Override
     public Map<GroupMember, Long> consumersOf(final QueueState state) {
-        return state.consumers().byId().keySet().stream()
+        return state.consumers()
+                .ofApplications()
                 .collect(Collectors.groupingBy(id -> id.replica(), Collectors.counting()));
     }
 

@@ -12,6 +12,7 @@ import io.totemic.queue.core.JobTable;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Suspensions;
 import io.totemic.queue.core.Worker;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,15 +44,17 @@ record Surveys(QueueState state, long nowMs) {
                         .map(job -> new QueueStore.Repeated(
                                 job.id(),
                                 job.repetition().schedule(),
-                                nextRunOf(job).orElse(null)))
+                                isSuspended(job) ? null : nextRunOf(job).orElse(null)))
                         .toList();
         return new QueueStore.Survey(counts(), deadAfter == null ? List.of() : deadAfter(deadAfter), repeated);
     }
 
     JobCounts counts() {
         final JobTable jobs = state.jobs();
-        final int ready =
-                READY.stream().mapToInt(phase -> jobs.in(phase).size()).sum();
+        final int ready = READY.stream()
+                        .mapToInt(phase -> jobs.in(phase).size())
+                        .sum()
+                - (int) suspended().filter(job -> READY.contains(job.phase())).count();
         final int claimed = jobs.in(Phase.CLAIMED).size();
         return new JobCounts(jobs.byId().size() - ready - claimed - jobs.deadCount(), ready, claimed, jobs.deadCount());
     }
@@ -90,9 +93,8 @@ record Surveys(QueueState state, long nowMs) {
     /** Since when the job at the head of the line has been due; 0 if no job is ready. */
     long oldestReadyMs() {
         return READY.stream()
-                .map(state.jobs()::in)
-                .filter(jobs -> !jobs.isEmpty())
-                .mapToLong(jobs -> Math.max(0, nowMs - jobs.first().dueMs()))
+                .flatMap(phase -> state.jobs().in(phase).stream().filter(job -> !isSuspended(job)).findFirst().stream())
+                .mapToLong(job -> Math.max(0, nowMs - job.dueMs()))
                 .max()
                 .orElse(0);
     }
@@ -115,9 +117,20 @@ record Surveys(QueueState state, long nowMs) {
         };
     }
 
-    /** The repeated jobs that no handler has. */
+    boolean isSuspended(final StoredJob job) {
+        return Suspensions.isSuspended(state, job);
+    }
+
+    Stream<StoredJob> suspended() {
+        return state.jobs().repeatedFrom("").limit(LOOKED_AT_MAX).filter(this::isSuspended);
+    }
+
+    /** The repeated jobs that no handler has, and that are not suspended. */
     private Stream<StoredJob> betweenRuns() {
-        return state.jobs().repeatedFrom("").limit(LOOKED_AT_MAX).filter(job -> job.phase() != Phase.CLAIMED);
+        return state.jobs()
+                .repeatedFrom("")
+                .limit(LOOKED_AT_MAX)
+                .filter(job -> job.phase() != Phase.CLAIMED && !isSuspended(job));
     }
 
     OptionalLong nextRunMs() {

@@ -13,6 +13,7 @@ import io.totemic.queue.core.QueueCommand;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.Repetition;
 import io.totemic.queue.core.StoredJob;
+import io.totemic.queue.core.Suspensions;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -34,13 +35,19 @@ final class Timekeeper {
 
     private final TotemicNode node;
     private final InstantSource clock;
+    private final Suspensions suspensions;
     private final Consumer<QueueCommand> send;
     private int quorateNodes = Integer.MAX_VALUE;
     private boolean isReporting;
     private boolean isPlanning;
     private boolean hasWarned;
 
-    Timekeeper(final TotemicNode node, final InstantSource clock, final Consumer<QueueCommand> send) {
+    Timekeeper(
+            final TotemicNode node,
+            final InstantSource clock,
+            final Suspensions suspensions,
+            final Consumer<QueueCommand> send) {
+        this.suspensions = suspensions;
         this.node = node;
         this.clock = clock;
         this.send = send;
@@ -94,7 +101,7 @@ final class Timekeeper {
     }
 
     private Optional<QueueCommand.Occurrence> planOf(final StoredJob job) {
-        final Optional<Long> atMs = nextOf(job);
+        final Optional<Long> atMs = nextOf(suspensions.withMissedRuns(job));
         if (atMs.isEmpty() && !hasWarned) {
             hasWarned = true;
             QUEUE.warn(

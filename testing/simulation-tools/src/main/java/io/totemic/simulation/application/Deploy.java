@@ -281,6 +281,7 @@ final class Deploy implements Episode {
 
     private void checkSchedules(final boolean hasOldInstances) {
         final Map<String, String> found = stage.resultOf(anyStaying().timers.schedules()).stream()
+                .filter(job -> job.nextRun().isPresent())
                 .collect(Collectors.toMap(JobSchedule::id, JobSchedule::schedule));
         stage.findings()
                 .check(

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -161,7 +163,9 @@ final class DeployedSchedulesTest {
     private String schedules() {
         shop.run(SECOND);
         return shop.await(shop.on(1).schedules()).stream()
-                .map(job -> job.id() + job.schedule().substring("cron Z".length()))
+                .map(job -> job.id()
+                        + job.schedule().substring("cron Z".length())
+                        + (job.nextRun().isEmpty() ? " suspended" : ""))
                 .collect(Collectors.joining(", "));
     }
 
@@ -178,7 +182,7 @@ final class DeployedSchedulesTest {
         final Subscription old = declare(queue, "a", "@daily", "b", "@daily");
         final Subscription first = declare(queue, "a", "@weekly");
         old.close();
-        assertThat(schedules()).as("the deploy is done").isEqualTo("a @weekly, by hand @yearly");
+        assertThat(schedules()).as("the deploy is done").isEqualTo("a @weekly, b @daily suspended, by hand @yearly");
 
         declare(queue, "a", "@daily", "b", "@daily");
         assertThat(schedules()).as("an old instance is back").isEqualTo("a @weekly, b @daily, by hand @yearly");
@@ -187,6 +191,51 @@ final class DeployedSchedulesTest {
 
         declare(queue, "a", "@weekly");
         assertThat(schedules()).as("the next try has begun").startsWith("a @weekly");
-        assertThat(shop.log()).contains("job b (cron Z @daily) is removed");
+    }
+
+    /** The seed chooses between nodes and clients, and whether the other instance has jobs of its own. */
+    @SimulatedTest(nodes = 3, seeds = 4)
+    void shouldMakeOneRunForThoseMissedWhileOnlyOtherInstancesRan(final SimulatedCluster cluster) {
+        open(cluster);
+        cluster.wallClocks().set(Instant.parse("2030-06-03T01:59:50Z"));
+        final IntFunction<WorkQueue<String>> instance = node -> cluster.seed() % 2 == 0
+                ? shop.on(node)
+                : cluster.client().totemic().queue("jobs", String.class);
+        final String[] ofWeb = cluster.seed() % 4 < 2 ? new String[0] : new String[] {"other", "@yearly"};
+        final List<String> runs = new ArrayList<>();
+        final Supplier<Subscription> worker = () -> ((TypedQueue<String>) instance.apply(1))
+                .consumeDeclared(
+                        Map.of("settle", cron("0,10,20 0 2 * * *")),
+                        id -> id,
+                        1,
+                        Redelivery.DEFAULT,
+                        job -> runs.add(job.due() + " and " + job.skipped()));
+        final Subscription first = worker.get();
+        final Subscription web = declare(instance.apply(2), ofWeb);
+        first.close();
+        shop.run(Duration.ofSeconds(45));
+
+        web.close();
+        cluster.kill(2).restart(2).awaitOneRing();
+        declare(instance.apply(2), ofWeb);
+        assertThat(schedules()).endsWith("settle 0,10,20 0 2 * * * suspended");
+        assertThat(shop.await(shop.on(1).counts()).ready()).isZero();
+        final var unused = worker.get();
+        shop.run(SECOND.multipliedBy(5));
+
+        assertThat(runs).containsExactly("2030-06-03T02:00:00Z and 2");
+        assertThat(shop.log()).contains("repeated job settle is due, but no running instance declares it");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldNotBringBackSuspendedJobsThatAreCancelled(final SimulatedCluster cluster) {
+        open(cluster);
+        declare(shop.on(1), "a", "@daily", "b", "@daily", "c", "@daily").close();
+        declare(shop.on(2));
+        declare(cluster.client().totemic().queue("jobs", String.class));
+
+        List.of("a", "b", "c").forEach(id -> shop.await(shop.on(3).cancel(id)));
+
+        assertThat(schedules()).isEmpty();
     }
 }
