@@ -261,7 +261,8 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 ? Optional.empty()
                 : error(
                                 StatusCodes.UNAUTHORIZED,
-                                "the bearer token must be one of those in the node's --client-token-file, or that of operators if the node is writable")
+                                "the bearer token must be one of those in the node's --client-token-file,"
+                                        + " or that of operators if the node is writable")
                         .map(response -> response.addHeader(RawHeader.create("WWW-Authenticate", "Bearer")));
     }
 

@@ -59,13 +59,13 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
                 Optional.of(https), access.tokenFile(), access.isWritable(), access.clientTokenFile()));
     }
 
-    /** These settings with a token, whose holders may read all data and take backups. Changes need {@link #writable}. */
+    /** These settings with a token, which opens all data and backups. Changes also need {@link #writable}. */
     public ManagementSettings withTokenFile(final Path file) {
         return withAccess(
                 new AccessSettings(access.https(), Optional.of(file), access.isWritable(), access.clientTokenFile()));
     }
 
-    /** These settings with the permission for operators to change something, as by a recovery or the retry of a job. */
+    /** These settings with the permission for operators to make changes, such as a recovery or the retry of a job. */
     public ManagementSettings writable() {
         return withAccess(new AccessSettings(access.https(), access.tokenFile(), true, access.clientTokenFile()));
     }

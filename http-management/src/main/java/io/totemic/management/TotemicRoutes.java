@@ -26,8 +26,8 @@ import org.apache.pekko.management.javadsl.ManagementRouteProviderSettingsImpl;
  * }</pre>
  *
  * <p>The server may run before the node; the routes appear when the node is started. They change nothing. HTTPS,
- * passwords and probes are those of Pekko Management. The keys of locks need its password. So do the names of states and
- * clients, except on loopback with {@code pekko.http.server.remote-address-attribute = on}.
+ * passwords and probes are those of Pekko Management. The keys of locks need its password. So do the names of states
+ * and clients, except on loopback with {@code pekko.http.server.remote-address-attribute = on}.
  */
 public final class TotemicRoutes implements ManagementRouteProvider {
 

@@ -13,8 +13,8 @@ import java.util.Optional;
  * Whether there is HTTPS, who may read the data of the application, and who may change something.
  *
  * @param tokenFile whoever sends one of its lines as a bearer token may read all data
- * @param isWritable whether operators may change anything; {@code pekko.management.http.route-providers-read-only = false}
- *     allows that too
+ * @param isWritable whether operators may change anything;
+ *     {@code pekko.management.http.route-providers-read-only = false} allows that too
  * @param clientTokenFile each of its lines is a token that admits clients to locks, elections, maps, queues and topics,
  *     and to nothing else. A line may limit its token to some names
  */
