@@ -63,6 +63,11 @@ final class Lane {
     /** Makes a call just before it is sent. */
     interface Draft {
         Call toCall(Session session, long timeoutMs);
+
+        /** While this is false, the later calls wait too. Whoever makes it true calls {@link Lane#send}. */
+        default boolean isReady() {
+            return true;
+        }
     }
 
     private static final class Pending {
@@ -327,6 +332,9 @@ final class Lane {
             if (locks == LockScope.Standing.LOST) {
                 outlived.add(call);
                 continue;
+            }
+            if (!call.draft.isReady()) {
+                break;
             }
             bytes += call.bytes;
             if (batch.size() == Limits.CALLS_IN_BATCH_MAX || (bytes > BATCH_BYTES && !batch.isEmpty())) {
