@@ -345,10 +345,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     private void refuseIfHopeless(final Question question) {
         final Call call = question.call();
         final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof Call.Acquire;
-        final Optional<Call.Access> forbidden =
-                call.access().filter(wanted -> !question.rights().allow(wanted));
+        final Optional<String> forbidden = question.rights().refusalOf(call);
         if (forbidden.isPresent()) {
-            question.refuse(Refusal.NOT_ALLOWED, question.rights().refusalOf(forbidden.get()));
+            question.refuse(Refusal.NOT_ALLOWED, forbidden.get());
         } else if (call instanceof Call.CloseSession close
                 && SessionId.parse(close.session()).isPresent()) {
             refuseNewWork(question);
