@@ -18,7 +18,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Stand in for the names that a viewer may not see, where leaving them out would silence an alert. They are keyed with
- * the identity of the cluster, so all nodes give the same ones, and nobody else can try out guesses. For one thread.
+ * the identity of the cluster, so all nodes give the same ones, and strangers cannot try out guesses. For one thread.
  */
 final class Aliases {
 

@@ -9,6 +9,7 @@ import io.totemic.management.status.Sightings;
 import io.totemic.management.status.StatusPicture;
 import io.totemic.management.status.StatusSources;
 import io.totemic.management.status.StatusView;
+import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.spi.NodeResources;
 import java.time.Duration;
@@ -48,13 +49,21 @@ final class NodeStatus {
                         .thenCombine(FailureMargin.withDevice(node.quorum(), quorum), Margins::new))
                 .thenApply(margins -> {
                     final StatusView whole = picture(snapshot, margins, Viewer.OPERATOR);
-                    return viewer.seesAll() ? whole : withLevelOf(whole, picture(snapshot, margins, viewer));
+                    return viewer.seesAll()
+                            ? whole
+                            : withLevelOf(
+                                    whole,
+                                    picture(snapshot, margins, viewer),
+                                    snapshot.view().quorum().roster().cluster());
                 });
     }
 
     /** Monitoring gets the same level with and without a token, and learns where the rest of the reason is. */
-    private static StatusView withLevelOf(final StatusView whole, final StatusView shown) {
+    private static StatusView withLevelOf(final StatusView whole, final StatusView shown, final ClusterId identity) {
         final List<String> warnings = new ArrayList<>(shown.warnings());
+        // A notice about clusters that have met names it, and it is the key of the aliases.
+        warnings.replaceAll(warning ->
+                identity.equals(ClusterId.NONE) ? warning : warning.replace(identity.toString(), "this cluster"));
         if (!shown.level().equals(whole.level())
                 || warnings.size() < whole.warnings().size()) {
             warnings.add("a state that you may not see needs attention; ask on the host of the node, or with the"
