@@ -64,7 +64,7 @@ final class Batches<K, V> {
         counting(() -> {
             for (final Bytes stored : call.readInOrder().state().entries().keySet()) {
                 final EncodedKey key = EncodedKey.exactly(stored);
-                add(key, codec.putOrRemove(key, null), this::write);
+                add(key, EntryCodec.removal(key), this::write);
             }
             flush(this::write);
         });
@@ -74,7 +74,7 @@ final class Batches<K, V> {
     void removeIf(final Predicate<StoredEntry<K, V>> test) {
         changeEach(
                 call.readInOrder().state(),
-                entry -> test.test(entry) ? codec.putOrRemove(EncodedKey.exactly(entry.bytes()), null) : null);
+                entry -> test.test(entry) ? EntryCodec.removal(EncodedKey.exactly(entry.bytes())) : null);
     }
 
     void replaceAll(final Function<StoredEntry<K, V>, V> function) {
@@ -83,8 +83,8 @@ final class Batches<K, V> {
             if (isSuperseded(entry.bytes(), state)) {
                 return null;
             }
-            final V value = function.apply(entry);
-            return Refusals.encoded(() -> codec.putOrRemove(EncodedKey.exactly(entry.bytes()), value));
+            return codec.rewrite(
+                    EncodedKey.exactly(entry.bytes()), entry.stored(), function.apply(entry), Lifetime.FOREVER);
         });
     }
 
@@ -118,7 +118,9 @@ final class Batches<K, V> {
     /** Null to leave the entry as it is. */
     private Change changeOf(final Bytes key, final Stored stored, final Function<StoredEntry<K, V>, Change> function) {
         try {
-            return stored == null ? null : function.apply(new StoredEntry<>(map, codec, key, stored));
+            return stored == null
+                    ? null
+                    : RunningFunctions.on(codec, key, function).apply(new StoredEntry<>(map, codec, key, stored));
         } catch (final UnreadableMessageException e) {
             unreadable = unreadable == null ? e : unreadable;
             return null;

@@ -6,6 +6,7 @@ package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
+import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import java.util.List;
@@ -21,6 +22,9 @@ import java.util.function.Function;
  */
 @InternalApi
 public interface BlockingCall<K, V> {
+    /** For more entries than these, one read of the whole map is the quicker way. */
+    int SINGLE_READS_MAX = 64;
+
     EntryCodec<K, V> codec();
 
     Optional<Stored> find(EncodedKey key);
@@ -37,6 +41,15 @@ public interface BlockingCall<K, V> {
 
     /** Changes an entry by a function of it, which receives null for no entry. Throws what the function throws. */
     <T> T update(EncodedKey key, Function<Stored, Decision<T>> function);
+
+    /** Reads the entries that these writes wait for, if any. */
+    default EncodedWrites completed(final EncodedWrites writes) {
+        if (writes.isComplete() || writes.awaitedKeys().size() <= SINGLE_READS_MAX) {
+            return writes.completedBy(this::find);
+        }
+        final MapContent all = readInOrder().state();
+        return writes.completedBy(key -> key.in(all));
+    }
 
     /** The entry that a write has replaced or removed; null if there was none, or if its condition did not hold. */
     static Stored formerOf(final MapResult result) {

@@ -74,7 +74,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         final UnaryOperator<BlockingCall<K, V>> fenced = fencing.get();
         final Optional<PendingWrite> write = store.heldLocks().map(locks -> Refusals.beginWrite(locks, true));
         try {
-            return work.apply(fenced.apply(store.blocking(limit, write)));
+            return work.apply(new RunningFunctions.Call<>(fenced.apply(store.blocking(limit, write))));
         } finally {
             write.ifPresent(PendingWrite::end);
         }
@@ -113,9 +113,16 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         return writing(call -> call.codec().formerValue(swap(call, encode(call, Write.put(key, value)))));
     }
 
-    /** Like {@link #put}, without the former value. */
-    void set(final K key, final V value) {
-        writing(call -> call.write(encode(call, Write.put(key, value))));
+    /** Writes a value for a key whose entry was {@code seen}, whether or not that is still there. */
+    void set(final K key, final Stored seen, final V value) {
+        Objects.requireNonNull(value, "value");
+        writing(call -> {
+            final EncodedKey encoded = keyOf(call, key);
+            return updateFrom(call, encoded, Optional.of(seen), current -> {
+                final V former = current == null ? null : call.codec().value(current);
+                return Decision.of(change(call, encoded, current, value), former);
+            });
+        });
     }
 
     @Override
@@ -128,19 +135,42 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     @Override
     public V replace(final K key, final V value) {
-        final Write<K, V> write = Write.put(key, value).ifPresent();
-        return writing(call -> ifStorable(call, key)
-                .map(encoded -> swap(call, encode(call, encoded, write)))
-                .map(call.codec()::formerValue)
-                .orElse(null));
+        return exchange(key, Objects.requireNonNull(value, "value"));
     }
 
     @Override
     public V remove(final Object key) {
+        return exchange(key, null);
+    }
+
+    /** Null says that nothing was changed, so the former value is decoded first. A null value removes the entry. */
+    private V exchange(final Object key, final V value) {
         return writing(call -> ifStorable(call, key)
-                .map(encoded -> swap(call, encode(call, encoded, Write.remove(cast(key)))))
-                .map(call.codec()::formerValue)
+                .map(encoded -> updateFrom(call, encoded, store.recent(encoded), current -> {
+                    final V former = current == null ? null : call.codec().value(current);
+                    return Decision.of(current == null ? null : change(call, encoded, current, value), former);
+                }))
                 .orElse(null));
+    }
+
+    /** An update by a function without effects. It needs no read if the entry is still the guessed one. */
+    private <T> T updateFrom(
+            final BlockingCall<K, V> call,
+            final EncodedKey key,
+            final Optional<Stored> guess,
+            final Function<Stored, Decision<T>> function) {
+        Optional<Decision<T>> guessed;
+        try {
+            guessed = guess.map(function);
+        } catch (final RuntimeException mayBeOutdated) {
+            guessed = Optional.empty();
+        }
+        if (guessed.isPresent()
+                && call.write(EncodedWrites.of(key, guessed.get().change().ifStill(guess.orElseThrow())))
+                        instanceof MapResult.Written written) {
+            return guessed.get().result().apply(written.version());
+        }
+        return call.update(key, function);
     }
 
     /** Like {@link #remove(Object)}, but returns only whether there was an entry. */
@@ -167,8 +197,10 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         return writing(call -> ifStorable(call, key)
                 .map(encoded -> call.update(
                         encoded,
-                        current -> current != null && has(call, current, expected)
-                                ? Decision.of(change(call, encoded, value), true)
+                        current -> current != null
+                                        && has(call, current, expected)
+                                        && call.codec().isSameUnseen(current, expected)
+                                ? Decision.of(change(call, encoded, current, value), true)
                                 : Decision.of(null, false)))
                 .orElse(false));
     }
@@ -204,7 +236,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     private Decision<V> decision(
             final BlockingCall<K, V> call, final EncodedKey key, final Stored current, final V value) {
-        return Decision.of(current == null && value == null ? null : change(call, key, value), value);
+        return Decision.of(current == null && value == null ? null : change(call, key, current, value), value);
     }
 
     @Override
@@ -282,8 +314,8 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
         return Refusals.encoded(() -> codec.key(key));
     }
 
-    private Change change(final BlockingCall<K, V> call, final EncodedKey key, final V value) {
-        return Refusals.encoded(() -> call.codec().putOrRemove(key, value));
+    private Change change(final BlockingCall<K, V> call, final EncodedKey key, final Stored current, final V value) {
+        return value == null ? EntryCodec.removal(key) : call.codec().rewrite(key, current, value, Lifetime.FOREVER);
     }
 
     private EncodedWrites encode(final BlockingCall<K, V> call, final Write<K, V> write) {

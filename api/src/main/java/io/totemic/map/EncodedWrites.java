@@ -10,7 +10,10 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
 import io.totemic.map.data.Fence;
+import io.totemic.map.data.Stored;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Changes as they were at their call.
@@ -23,6 +26,7 @@ import java.util.List;
  * @param fence null unless the call carries a fencing token
  * @param scope the locks that the node held at the call
  * @param spareRevisions so many revisions directly before that of the write go to no other write
+ * @param rewrites the puts that wait for the entries under {@link #awaitedKeys}
  */
 @InternalApi
 public record EncodedWrites(
@@ -33,7 +37,8 @@ public record EncodedWrites(
         long session,
         Fence fence,
         LockScope scope,
-        int spareRevisions) {
+        int spareRevisions,
+        Rewrites rewrites) {
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
 
@@ -44,7 +49,7 @@ public record EncodedWrites(
             final boolean wantsFormer,
             final boolean hasChosenVersions,
             final long session) {
-        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE, 0);
+        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE, 0, Rewrites.NONE);
     }
 
     EncodedWrites(
@@ -60,23 +65,56 @@ public record EncodedWrites(
     }
 
     EncodedWrites wantingFormer() {
-        return new EncodedWrites(changes, keys, true, hasChosenVersions, session, fence, scope, spareRevisions);
+        return new EncodedWrites(
+                changes, keys, true, hasChosenVersions, session, fence, scope, spareRevisions, rewrites);
     }
 
     /** The same changes with this fence, or without one if that is null. */
     public EncodedWrites fencedBy(final Fence other) {
-        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, other, scope, spareRevisions);
+        return new EncodedWrites(
+                changes, keys, wantsFormer, hasChosenVersions, session, other, scope, spareRevisions, rewrites);
     }
 
     public EncodedWrites under(final LockScope locks) {
         return locks.holdings().isEmpty()
                 ? this
                 : new EncodedWrites(
-                        changes, keys, wantsFormer, hasChosenVersions, session, fence, locks, spareRevisions);
+                        changes, keys, wantsFormer, hasChosenVersions, session, fence, locks, spareRevisions, rewrites);
     }
 
     public EncodedWrites sparing(final int revisions) {
-        return new EncodedWrites(changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, revisions);
+        return new EncodedWrites(
+                changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, revisions, rewrites);
+    }
+
+    EncodedWrites with(final List<Change> others, final Rewrites open) {
+        return new EncodedWrites(
+                others, keys, wantsFormer, hasChosenVersions, session, fence, scope, spareRevisions, open);
+    }
+
+    /** Whether the write can be sent as it is. */
+    public boolean isComplete() {
+        return rewrites.indexes().isEmpty();
+    }
+
+    /** The keys whose entries {@link #completedBy} needs. */
+    public List<EncodedKey> awaitedKeys() {
+        return rewrites.indexes().stream().map(keys::get).toList();
+    }
+
+    /**
+     * The same write, with the unknown fields of the entries that it replaces. Runs code of the application.
+     *
+     * @param current gives an entry that was read after the call
+     * @throws NotDoneException if a field would be lost
+     */
+    public EncodedWrites completedBy(final Function<EncodedKey, Optional<Stored>> current) {
+        return isComplete() ? this : rewrites.complete(this, current);
+    }
+
+    /** The same as far as entries of any age allow that, which usually saves the read. */
+    public EncodedWrites completedIfKnown(final Function<EncodedKey, Optional<Stored>> recent) {
+        return isComplete() ? this : rewrites.completeKnown(this, recent);
     }
 
     /** A write that changes nothing, and is made only if this condition holds for the entry under the key. */

@@ -5,8 +5,8 @@
 package io.totemic.map;
 
 import io.totemic.PayloadCodec;
-import io.totemic.UnreadableMessageException;
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -14,11 +14,13 @@ import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.payload.SerializedPayloads;
+import io.totemic.payload.UnknownFields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 
 /**
  * Converts the entries of a map between the types of the application and bytes. Arrays are copied on their way from and
@@ -28,6 +30,8 @@ import java.util.stream.Stream;
  */
 @InternalApi
 public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean hasSpellings) {
+    private static final Logger LOG = NodeLoggers.get("totemic.WRITE");
+
     /** Whether the other codec reads and writes entries as this one does. */
     public boolean hasTypesOf(final EntryCodec<?, ?> other) {
         return areAlike(keys, other.keys) && areAlike(values, other.values) && hasSpellings == other.hasSpellings;
@@ -70,21 +74,46 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
     }
 
     public V value(final Stored stored) {
-        return decode(values, stored.value());
+        final Optional<UnknownFields<V>> fields = unknownFields();
+        return fields.isPresent() ? fields.get().read(stored.value().content()) : decode(values, stored.value());
     }
 
     public Entry<V> entry(final Stored stored) {
         return new Entry<>(value(stored), stored.version());
     }
 
-    /** The value of an entry that a change has just replaced or removed; null if there was none. */
+    /** The value that a put has just replaced. The put has not failed, so one that cannot be read counts as none. */
     V formerValue(final Stored former) {
         try {
             return former == null ? null : value(former);
-        } catch (final UnreadableMessageException e) {
-            throw new UnreadableMessageException(
-                    "the change was made, but the former value cannot be returned: " + e.getMessage(), e);
+        } catch (final RuntimeException unreadable) {
+            LOG.warn(
+                    "A put has replaced a value that cannot be read here, and returns null: {}",
+                    unreadable.getMessage());
+            return null;
         }
+    }
+
+    private Optional<UnknownFields<V>> unknownFields() {
+        return values instanceof SerializedPayloads<V> own ? own.unknownFields() : Optional.empty();
+    }
+
+    /** False if {@link #value} has certainly shown all of this entry. */
+    boolean mayHideFields(final Stored read) {
+        return unknownFields()
+                .filter(fields ->
+                        fields.haveBeenMet() && !fields.isComplete(read.value().content()))
+                .isPresent();
+    }
+
+    /**
+     * Whether a stored value that {@linkplain Sought#matches matches} the expected one is the same in what this process
+     * cannot see of it. Throws {@link NotDoneException} if nothing can tell that.
+     */
+    boolean isSameUnseen(final Stored stored, final Object expected) {
+        return Refusals.encoded(() -> unknownFields()
+                .map(fields -> fields.isSameUnseen(stored.value().content(), expected))
+                .orElse(true));
     }
 
     /** The canonical bytes of a stored key. */
@@ -97,6 +126,7 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         }
     }
 
+    /** The result may be {@linkplain EncodedWrites#isComplete incomplete}. */
     public EncodedWrites encode(final List<Write<K, V>> writes) {
         final List<Change> changes = new ArrayList<>(writes.size());
         final List<EncodedKey> encoded = new ArrayList<>(writes.size());
@@ -105,7 +135,18 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
             encoded.add(key);
             changes.add(change(key, write));
         }
-        return new EncodedWrites(changes, encoded, false, true);
+        return checked(new EncodedWrites(changes, encoded, false, true));
+    }
+
+    /** Applies the rules for the changes that an application has put together. They are stricter with a fence. */
+    EncodedWrites checked(final EncodedWrites writes) {
+        final boolean isFenced = writes.fence() != null;
+        RepeatedKeys.refusalOf(writes.changes(), isFenced).ifPresent(why -> {
+            throw new NotDoneException(Reason.REFUSED, why);
+        });
+        return unknownFields()
+                .map(fields -> writes.with(writes.changes(), Rewrites.among(writes.changes(), fields, isFenced)))
+                .orElse(writes);
     }
 
     /** One change, for a key that has been encoded before. */
@@ -119,11 +160,31 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
                 write.lifetime().isWhileHere());
     }
 
-    /** Writes the value without a lifetime, or removes the entry if the value is null. */
-    Change putOrRemove(final EncodedKey key, final V value) {
-        return value == null
-                ? Change.of(key.bytes(), Condition.ANY, Change.Action.REMOVE, null)
-                : Change.of(key.bytes(), Condition.ANY, Change.Action.PUT, encode(values, value));
+    static Change removal(final EncodedKey key) {
+        return Change.of(key.bytes(), Condition.ANY, Change.Action.REMOVE, null);
+    }
+
+    /**
+     * Writes a value in place of one that {@link #value} has read, and keeps the unknown fields and the lifetime of that.
+     *
+     * @param current null if there is no entry
+     * @throws NotDoneException if the value cannot be encoded, or a field would be lost
+     */
+    Change rewrite(final EncodedKey key, final Stored current, final V value, final Lifetime ifNew) {
+        return Refusals.encoded(() -> {
+            final Bytes visible = encode(values, value);
+            final Bytes whole = unknownFields()
+                    .filter(fields -> current != null && fields.haveBeenMet())
+                    .map(fields -> Bytes.of(fields.carryOver(current.value().content(), visible.content())))
+                    .orElse(visible);
+            return new Change(
+                    key.bytes(),
+                    Condition.ANY,
+                    Change.Action.PUT_KEEPING_LIFETIME,
+                    whole,
+                    ifNew.ticks(),
+                    ifNew.isWhileHere());
+        });
     }
 
     public static <T> Bytes encode(final PayloadCodec<T> codec, final T value) {

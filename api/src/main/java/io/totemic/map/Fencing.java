@@ -4,6 +4,7 @@
  */
 package io.totemic.map;
 
+import io.totemic.map.data.Condition;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -55,7 +56,11 @@ final class Fencing<K, V> {
 
         @Override
         public MapResult write(final EncodedWrites writes) {
-            return admitted(plain.write(writes.fencedBy(fence)));
+            final EncodedWrites fenced = writes.fencedBy(fence);
+            // A put under a lock often writes back what was read. A change with a condition has seen its entry.
+            final boolean isBlind = writes.changes().stream()
+                    .allMatch(change -> change.condition().equals(Condition.ANY));
+            return admitted(plain.write(isBlind ? completed(codec().checked(fenced)) : fenced));
         }
 
         @Override

@@ -8,9 +8,11 @@ import io.totemic.Engines;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.data.Stored;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.Usage;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -45,6 +47,11 @@ public interface MapEngine {
         ActorRef<Command<K, V>> actor();
 
         Snapshot<K, V> latest();
+
+        @Override
+        default Optional<Stored> recent(final EncodedKey key) {
+            return latest().confirmed(key);
+        }
 
         @Override
         CompletionStage<Done> destroy();

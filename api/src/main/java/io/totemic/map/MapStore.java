@@ -44,6 +44,10 @@ public interface MapStore<K, V> {
         return read();
     }
 
+    /** An entry that was once under the key, if one is known without asking. */
+    Optional<Stored> recent(EncodedKey key);
+
+    /** A write that is not complete waits for a read of its entries, and the later writes wait behind it. */
     <T> CompletionStage<T> write(Supplier<EncodedWrites> writes, Function<MapResult, T> result);
 
     /** The function receives null if there is no entry. */

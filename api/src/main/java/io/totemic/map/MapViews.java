@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -47,6 +48,19 @@ final class MapViews<K, V> {
 
             @Override
             Predicate<StoredEntry<K, V>> among(final Collection<?> others, final EntryCodec<K, V> codec) {
+                return byKey(others, codec, (some, entry) -> new Sought<>(codec.values(), some)
+                        .matches(entry.stored().value(), entry.getValue()));
+            }
+
+            @Override
+            Predicate<StoredEntry<K, V>> expecting(final Collection<?> others, final EntryCodec<K, V> codec) {
+                return among(others, codec).and(byKey(others, codec, (some, entry) -> isAnyWhole(some, entry, codec)));
+            }
+
+            private Predicate<StoredEntry<K, V>> byKey(
+                    final Collection<?> others,
+                    final EntryCodec<K, V> codec,
+                    final BiPredicate<List<Object>, StoredEntry<K, V>> test) {
                 // By the form of the key, which also works for keys without equals.
                 final Map<Bytes, List<Object>> values = new HashMap<>();
                 final Sought<K> keys = new Sought<>(codec.keys(), List.of());
@@ -59,8 +73,7 @@ final class MapViews<K, V> {
                 }
                 return entry -> keys.formOf(entry.getKey())
                         .map(values::get)
-                        .filter(some -> new Sought<>(codec.values(), some)
-                                .matches(entry.stored().value(), entry.getValue()))
+                        .filter(some -> test.test(some, entry))
                         .isPresent();
             }
         };
@@ -95,16 +108,19 @@ final class MapViews<K, V> {
 
             @Override
             public boolean remove(final Object value) {
-                final BlockingCall<K, V> call = map.call();
-                final Sought<V> sought = Sought.one(call.codec().values(), value);
-                return call.readInOrder().state().entries().entrySet().stream()
-                        .filter(entry -> sought.matches(entry.getValue().value()))
-                        .map(entry -> EncodedKey.exactly(entry.getKey()))
-                        .anyMatch(key -> call.update(
-                                key,
-                                current -> current != null && sought.matches(current.value())
-                                        ? Decision.of(call.codec().putOrRemove(key, null), true)
-                                        : Decision.of(null, false)));
+                return map.writing(call -> {
+                    final Sought<V> sought = Sought.one(call.codec().values(), value);
+                    final Predicate<Stored> isExpected = entry ->
+                            sought.matches(entry.value()) && call.codec().isSameUnseen(entry, value);
+                    return call.readInOrder().state().entries().entrySet().stream()
+                            .filter(entry -> isExpected.test(entry.getValue()))
+                            .map(entry -> EncodedKey.exactly(entry.getKey()))
+                            .anyMatch(key -> call.update(
+                                    key,
+                                    current -> current != null && isExpected.test(current)
+                                            ? Decision.of(EntryCodec.removal(key), true)
+                                            : Decision.of(null, false)));
+                });
             }
 
             @Override
@@ -112,7 +128,22 @@ final class MapViews<K, V> {
                 final Sought<V> sought = new Sought<>(codec.values(), others);
                 return entry -> sought.matches(entry.stored().value(), entry.getValue());
             }
+
+            @Override
+            Predicate<StoredEntry<K, V>> expecting(final Collection<?> others, final EntryCodec<K, V> codec) {
+                return among(others, codec).and(entry -> isAnyWhole(others, entry, codec));
+            }
         };
+    }
+
+    /** For an entry that has been read, and that matches one of these values. */
+    private boolean isAnyWhole(
+            final Collection<?> values, final StoredEntry<K, V> entry, final EntryCodec<K, V> codec) {
+        return !codec.mayHideFields(entry.stored())
+                || values.stream()
+                        .anyMatch(value -> Sought.one(codec.values(), value)
+                                        .matches(entry.stored().value(), entry.getValue())
+                                && codec.isSameUnseen(entry.stored(), value));
     }
 
     private abstract class View<E> extends AbstractCollection<E> {
@@ -124,6 +155,11 @@ final class MapViews<K, V> {
 
         /** Tests whether the element of an entry is one of these. Throws if it cannot be read. */
         abstract Predicate<StoredEntry<K, V>> among(Collection<?> others, EntryCodec<K, V> codec);
+
+        /** Like {@link #among}, for a removal. A value must be the same in its unknown fields too. */
+        Predicate<StoredEntry<K, V>> expecting(final Collection<?> others, final EntryCodec<K, V> codec) {
+            return among(others, codec);
+        }
 
         @Override
         public int size() {
@@ -148,7 +184,7 @@ final class MapViews<K, V> {
         @Override
         public boolean removeAll(final Collection<?> others) {
             final Predicate<StoredEntry<K, V>> isAmong =
-                    among(others, map.call().codec());
+                    expecting(others, map.call().codec());
             return removeEntries(entry -> {
                 try {
                     return isAmong.test(entry);
@@ -197,7 +233,7 @@ final class MapViews<K, V> {
                     if (last == null) {
                         throw new IllegalStateException("next() has not been called since");
                     }
-                    map.writing(call -> call.write(EncodedWrites.of(last, codec.putOrRemove(last, null))));
+                    map.writing(call -> call.write(EncodedWrites.of(last, EntryCodec.removal(last))));
                     last = null;
                 }
             };

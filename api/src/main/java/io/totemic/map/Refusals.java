@@ -78,6 +78,9 @@ public final class Refusals {
 
     /** The reply if a codec has thrown. */
     public static <K, V> NotDone<K, V> of(final RuntimeException thrown) {
+        if (thrown instanceof NotDoneException refusal) {
+            return new NotDone<>(refusal.reason(), refusal.explanation());
+        }
         return new NotDone<>(
                 Reason.REFUSED,
                 thrown instanceof UnsendableMessageException ? thrown.getMessage() : "the codec has thrown " + thrown);

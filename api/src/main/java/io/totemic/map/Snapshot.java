@@ -6,6 +6,7 @@ package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.data.MapContent;
+import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.util.Collections;
@@ -116,6 +117,12 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
     @InternalApi
     public MapContent state() {
         return state;
+    }
+
+    /** Empty also if the map does not serve, since it may then show versions that will stand for other writes. */
+    @InternalApi
+    public Optional<Stored> confirmed(final EncodedKey key) {
+        return isServing() ? key.in(state) : Optional.empty();
     }
 
     /** Null if the node knows nothing of the map yet. */

@@ -51,10 +51,10 @@ final class StoredEntry<K, V> implements Map.Entry<K, V> {
 
     @Override
     public V setValue(final V newValue) {
-        map.set(getKey(), newValue);
-        final V former = value;
+        final V former = getValue();
+        map.set(getKey(), stored, newValue);
         value = newValue;
-        return former == null ? codec.formerValue(stored) : former;
+        return former;
     }
 
     @Override

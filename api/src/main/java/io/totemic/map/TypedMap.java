@@ -28,7 +28,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** The map of nodes and clients alike: it checks and encodes each call, and decodes the answer of its store. */
 @InternalApi
@@ -64,7 +63,13 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     final <T> CompletionStage<T> send(
             final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<MapResult, T> result) {
-        return failures.watch(Refusals.unlessUnsendable(() -> store.write(encoded(encode), result)));
+        RunningFunctions.requireNoneOn(store.codec(), encode);
+        return failures.watch(Refusals.unlessUnsendable(
+                () -> store.write(encoded(codec -> prepared(codec, encode.apply(codec))), result)));
+    }
+
+    private EncodedWrites prepared(final EntryCodec<K, V> codec, final EncodedWrites writes) {
+        return (writes.fence() == null ? writes : codec.checked(writes)).completedIfKnown(store::recent);
     }
 
     private <T> CompletionStage<T> send(final List<Write<K, V>> writes, final Function<MapResult, T> result) {
@@ -123,27 +128,24 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<Entry<V>> update(final K key, final Function<Optional<V>, V> function) {
-        return change(key, function, UnaryOperator.identity());
+        return updateKeepingTtl(key, Lifetime.FOREVER, function);
     }
 
     @Override
     public CompletionStage<Entry<V>> updateKeepingTtl(
             final K key, final Lifetime ifNew, final Function<Optional<V>, V> function) {
         Objects.requireNonNull(ifNew, "ifNew");
-        return change(key, function, put -> put.withLifetime(ifNew).keepingTtl());
-    }
-
-    private CompletionStage<Entry<V>> change(
-            final K key, final Function<Optional<V>, V> function, final UnaryOperator<Write<K, V>> withLifetime) {
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(function, "function");
+        RunningFunctions.requireNoneOn(store.codec(), codec -> codec.encode(List.of(Write.remove(key))));
         return failures.watch(Refusals.unlessUnsendable(() -> {
             final Supplier<EncodedKey> encoded = keyOf(key);
             return store.update(encoded, current -> {
-                final V value = function.apply(Optional.ofNullable(current).map(store.codec()::value));
-                final Write<K, V> put = withLifetime.apply(Write.put(key, value));
+                final EntryCodec<K, V> codec = store.codec();
+                final V value = RunningFunctions.on(codec, encoded.get().bytes(), function)
+                        .apply(Optional.ofNullable(current).map(codec::value));
                 return new Decision<>(
-                        Refusals.encoded(() -> store.codec().change(encoded.get(), put)),
+                        codec.rewrite(encoded.get(), current, Objects.requireNonNull(value, "value"), ifNew),
                         version -> new Entry<>(value, version));
             });
         }));
@@ -169,7 +171,8 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
         final List<Write<K, V>> copy = List.copyOf(writes);
         return new BlockingMap<>(store, Deadline.checked(limit)).writing(call -> {
             final EntryCodec<K, V> codec = call.codec();
-            return versionOf(call.write(Refusals.encoded(() -> codec.encode(copy))));
+            return versionOf(call.write(
+                    call.completed(Refusals.encoded(() -> codec.encode(copy)).completedIfKnown(store::recent))));
         });
     }
 

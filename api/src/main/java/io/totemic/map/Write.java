@@ -18,7 +18,8 @@ import java.util.Objects;
  *         Write.put("balance/ben", 80).ifVersion(ben.version())));
  * </pre>
  *
- * <p>All conditions are compared with the entries before the first change.
+ * <p>All conditions are compared with the entries before the first change. So a write is refused if it changes a key
+ * twice and relies on a condition for it, as this sample would if both accounts were the same.
  */
 public final class Write<K, V> {
 
@@ -26,6 +27,8 @@ public final class Write<K, V> {
     private final V value;
     private final Change.Action action;
     private final Condition condition;
+
+    /** Null unless the caller has named one. */
     private final Lifetime lifetime;
 
     private Write(
@@ -38,43 +41,54 @@ public final class Write<K, V> {
         this.value = value;
         this.action = action;
         this.condition = condition;
-        this.lifetime = Objects.requireNonNull(lifetime, "lifetime");
+        this.lifetime = lifetime;
     }
 
-    /** Writes a value. */
+    /**
+     * Writes a value. With {@link #ifVersion} or {@link #ifPresent}, the entry keeps the fields that the class of the
+     * value lacks, and also its lifetime, unless {@link #withLifetime} gives it another.
+     */
     public static <K, V> Write<K, V> put(final K key, final V value) {
-        return new Write<>(
-                key, Objects.requireNonNull(value, "value"), Change.Action.PUT, Condition.ANY, Lifetime.FOREVER);
+        return new Write<>(key, Objects.requireNonNull(value, "value"), Change.Action.PUT, Condition.ANY, null);
     }
 
     /** Removes an entry, if there is one. */
     public static <K, V> Write<K, V> remove(final K key) {
-        return new Write<>(key, null, Change.Action.REMOVE, Condition.ANY, Lifetime.FOREVER);
+        return new Write<>(key, null, Change.Action.REMOVE, Condition.ANY, null);
     }
 
     /** Gives an entry a new lifetime, if there is one. Its value and version remain, and no watcher is notified. */
     public static <K, V> Write<K, V> touch(final K key, final Lifetime lifetime) {
-        return new Write<>(key, null, Change.Action.TOUCH, Condition.ANY, lifetime);
+        return new Write<>(key, null, Change.Action.TOUCH, Condition.ANY, Objects.requireNonNull(lifetime, "lifetime"));
     }
 
     /** Changes nothing: only its condition counts. */
     public static <K, V> Write<K, V> check(final K key) {
-        return new Write<>(key, null, Change.Action.CHECK, Condition.ANY, Lifetime.FOREVER);
+        return new Write<>(key, null, Change.Action.CHECK, Condition.ANY, null);
     }
 
     /** The same change, provided that there is no entry. */
     public Write<K, V> ifAbsent() {
-        return with(Condition.ABSENT, lifetime);
+        return provided(Condition.ABSENT);
     }
 
     /** The same change, provided that there is an entry. */
     public Write<K, V> ifPresent() {
-        return with(Condition.PRESENT, lifetime);
+        return condition.version() != null ? this : provided(Condition.PRESENT);
     }
 
     /** The same change, provided that nobody has written the entry since this version. */
     public Write<K, V> ifVersion(final Place version) {
-        return with(Condition.version(version), lifetime);
+        final Condition same = Condition.version(Objects.requireNonNull(version, "version"));
+        return condition.equals(Condition.PRESENT) ? with(same, lifetime) : provided(same);
+    }
+
+    private Write<K, V> provided(final Condition wanted) {
+        if (!condition.equals(Condition.ANY) && !condition.equals(wanted)) {
+            throw new IllegalStateException(
+                    "the change of key " + key + " has a condition already, and both can never hold: give it only one");
+        }
+        return with(wanted, lifetime);
     }
 
     /**
@@ -93,7 +107,7 @@ public final class Write<K, V> {
 
     /** The same change, with another lifetime of the entry. */
     public Write<K, V> withLifetime(final Lifetime newLifetime) {
-        return with(condition, newLifetime);
+        return with(condition, Objects.requireNonNull(newLifetime, "lifetime"));
     }
 
     /**
@@ -103,7 +117,7 @@ public final class Write<K, V> {
      */
     @Deprecated
     public Write<K, V> lasting(final Lifetime newLifetime) {
-        return with(condition, newLifetime);
+        return withLifetime(newLifetime);
     }
 
     private Write<K, V> with(final Condition newCondition, final Lifetime newLifetime) {
@@ -120,7 +134,8 @@ public final class Write<K, V> {
     }
 
     Change.Action action() {
-        return action;
+        final boolean keepsLifetime = action == Change.Action.PUT && lifetime == null && condition.needsEntry();
+        return keepsLifetime ? Change.Action.PUT_KEEPING_LIFETIME : action;
     }
 
     Condition condition() {
@@ -128,7 +143,7 @@ public final class Write<K, V> {
     }
 
     Lifetime lifetime() {
-        return lifetime;
+        return lifetime == null ? Lifetime.FOREVER : lifetime;
     }
 
     @Override

@@ -26,6 +26,11 @@ interface Bindings {
     /** Reads an envelope that should contain an instance of the declared class. */
     Object read(Envelope envelope, Class<?> declared) throws IOException;
 
+    /** Empty unless Jackson has written the envelope, for a class that is bound here too. */
+    default Optional<Document> documentOf(final Envelope envelope, final Class<?> declared) {
+        return Optional.empty();
+    }
+
     /** Like {@link #read}, but fails unless what is read provably has all that the envelope has. */
     Object readWhole(Envelope envelope, Class<?> declared) throws IOException;
 }

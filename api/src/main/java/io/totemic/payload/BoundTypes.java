@@ -220,17 +220,50 @@ final class BoundTypes implements Bindings {
         if (!(writerOf(envelope) instanceof JacksonSerializer jackson) || isScalaObject(envelope)) {
             return Optional.empty();
         }
+        return classOf(envelope, declared)
+                .filter(named -> jackson.equals(serializerOf(named)))
+                .flatMap(named -> {
+                    try {
+                        return Optional.ofNullable(formsOf(named, jackson).read(envelope.content(), 0))
+                                .filter(read -> jackson.manifest(read).equals(envelope.manifest()));
+                    } catch (final LinkageError | IOException | RuntimeException leftToPekko) {
+                        return Optional.empty();
+                    }
+                });
+    }
+
+    /** The class that the manifest of a Jackson serializer names, if it is one of the declared type. */
+    private Optional<Class<?>> classOf(final Envelope envelope, final Class<?> declared) {
         try {
             final Class<?> named = Class.forName(
                     classNameOf(envelope),
                     false,
                     serialization.system().dynamicAccess().classLoader());
-            return declared.isAssignableFrom(named) && jackson.equals(serializerOf(named))
-                    ? Optional.ofNullable(formsOf(named, jackson).read(envelope.content(), 0))
-                            .filter(read -> jackson.manifest(read).equals(envelope.manifest()))
-                    : Optional.empty();
-        } catch (final ClassNotFoundException | LinkageError | IOException | RuntimeException leftToPekko) {
+            return declared.isAssignableFrom(named) ? Optional.of(named) : Optional.empty();
+        } catch (final ClassNotFoundException | LinkageError leftToPekko) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public Optional<Document> documentOf(final Envelope envelope, final Class<?> declared) {
+        if (!(writerOf(envelope) instanceof JacksonSerializer jackson) || isScalaObject(envelope)) {
+            return Optional.empty();
+        }
+        // A serializer that is bound to one class can be told to leave it out of the manifest.
+        return (classNameOf(envelope).isEmpty() ? Optional.<Class<?>>of(declared) : classOf(envelope, declared))
+                .filter(named -> serializerOf(named) instanceof JacksonSerializer)
+                .map(named -> new Document(
+                        formsOf(named, jackson).fields(),
+                        jackson.decompress(envelope.content()),
+                        0,
+                        content -> new Envelope(envelope.serializer(), envelope.manifest(), jackson.compress(content))
+                                .toPayload(),
+                        read -> versionIn(envelope.manifest()) - versionIn(jackson.manifest(read))));
+    }
+
+    private static int versionIn(final String manifest) {
+        final int mark = manifest.lastIndexOf('#');
+        return mark < 0 ? 1 : Integer.parseInt(manifest.substring(mark + 1));
     }
 }

@@ -37,6 +37,7 @@ final class JacksonForms {
     private final Supplier<ObjectReader> tolerantWithoutApplication;
 
     private final JavaType type;
+    private final Supplier<FieldScan> fields;
 
     /** With some settings, one of these writes what any earlier build has written for a key. */
     private final List<Supplier<ObjectMapper>> reproducing;
@@ -75,12 +76,17 @@ final class JacksonForms {
                         .with(DeserializationFeature.ACCEPT_SINGLE_VALUE_AS_ARRAY));
         wrapped = new Lazy<>(() -> tolerant.get().with(DeserializationFeature.UNWRAP_ROOT_VALUE));
         this.type = type;
+        fields = new Lazy<>(() -> new FieldScan(type, configured));
         reproducing = List.of(fixed, () -> configured, () -> plain, withModules, fixedPlain);
     }
 
     /** The writers of keys that no setting changes. The first one that loses nothing is used. */
     List<Supplier<ObjectWriter>> keyWriters() {
         return keyWriters;
+    }
+
+    FieldScan fields() {
+        return fields.get();
     }
 
     /** Reads the bytes from the offset on. If no form fits, the failure is that of the application's mapper. */

@@ -53,7 +53,10 @@ final class KotlinDefaults extends BeanDeserializerModifier {
                 parameters.put(property.getName(), index);
             }
         }
-        return new Completing(usual, type.get(), parameters);
+        final Set<String> dropped = new HashSet<>(bean.getIgnoredPropertyNames());
+        Optional.ofNullable(config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo()))
+                .ifPresent(ignorals -> dropped.addAll(ignorals.findIgnoredForDeserialization()));
+        return new Completing(usual, type.get(), parameters, dropped);
     }
 
     /** Then an absent field stands for null or for an empty value, and not for an older class. */
@@ -75,16 +78,22 @@ final class KotlinDefaults extends BeanDeserializerModifier {
         /** By the name of its property, the position of each parameter that is stored. */
         private final transient Map<String, Integer> parameters;
 
+        private final transient Set<String> dropped;
+
         private Completing(
-                final JsonDeserializer<?> usual, final DataClass type, final Map<String, Integer> parameters) {
+                final JsonDeserializer<?> usual,
+                final DataClass type,
+                final Map<String, Integer> parameters,
+                final Set<String> dropped) {
             super(usual);
             this.type = type;
             this.parameters = parameters;
+            this.dropped = dropped;
         }
 
         @Override
         protected JsonDeserializer<?> newDelegatingInstance(final JsonDeserializer<?> usual) {
-            return new Completing(usual, type, parameters);
+            return new Completing(usual, type, parameters, dropped);
         }
 
         @Override
@@ -120,8 +129,10 @@ final class KotlinDefaults extends BeanDeserializerModifier {
                 final String name = in.currentName();
                 final SettableBeanProperty property = usual.findProperty(name);
                 in.nextToken();
-                if (property == null) {
-                    context.handleUnknownProperty(in, this, handledType(), name);
+                if (property == null && dropped.contains(name)) {
+                    in.skipChildren();
+                } else if (property == null) {
+                    context.handleUnknownProperty(in, usual, handledType(), name);
                 } else if (parameters.containsKey(property.getName())) {
                     given.put(parameters.get(property.getName()), property.deserialize(in, context));
                 } else {

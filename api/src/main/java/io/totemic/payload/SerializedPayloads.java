@@ -62,6 +62,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     private final Supplier<ObjectWriter> configuredKeys;
     private final Supplier<ObjectWriter> earlierKeys;
     private final Supplier<ObjectWriter> formerKeys;
+    private final UnknownFields<T> unknownFields = new UnknownFields<>(this);
 
     public SerializedPayloads(final ActorSystem<?> system, final PayloadType<T> named) {
         this(new BoundTypes(system), named);
@@ -100,6 +101,28 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     public boolean hasTypeOf(final SerializedPayloads<?> other) {
         return type.equals(other.type);
+    }
+
+    /** Empty for a type that has no fields in any release. */
+    public Optional<UnknownFields<T>> unknownFields() {
+        return PRIMITIVES.contains(type.getRawClass()) || type.hasRawClass(byte[].class)
+                ? Optional.empty()
+                : Optional.of(unknownFields);
+    }
+
+    /** Empty unless Jackson has written the payload. */
+    Optional<Document> documentOf(final byte[] payload) {
+        try {
+            final ByteBuffer buffer = ByteBuffer.wrap(payload);
+            return switch (buffer.get()) {
+                case CBOR ->
+                    Optional.of(new Document(forms.get().fields(), payload, 1, SerializedPayloads::ofCbor, read -> 0));
+                case SERIALIZED -> bound.documentOf(Envelope.read(buffer), type.getRawClass());
+                default -> Optional.empty();
+            };
+        } catch (final Exception damaged) { // Scala throws checked exceptions without declaring them
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -323,7 +346,10 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     private static byte[] encodeCbor(final ObjectWriter by, final Object message) {
-        final byte[] cbor = bytesOf(by, message);
+        return ofCbor(bytesOf(by, message));
+    }
+
+    private static byte[] ofCbor(final byte[] cbor) {
         return ByteBuffer.allocate(1 + cbor.length).put(CBOR).put(cbor).array();
     }
 

@@ -20,6 +20,7 @@ import io.totemic.map.EntryCodec;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.map.RecentEntries;
 import io.totemic.map.Refusals;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
@@ -50,12 +51,14 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     private final EntryCodec<K, V> codec;
     private final Lane lane;
     private final String name;
+    private final RecentEntries recent;
 
     ClientMap(final StateCalls calls, final PayloadCodec<K> keys, final PayloadCodec<V> values) {
         this.calls = calls;
         codec = new EntryCodec<>(keys, values, false);
         lane = calls.newLane();
         name = calls.state.name();
+        recent = new RecentEntries(calls.attachment.clusters::changes);
         updates = new RemoteUpdates(this);
     }
 
@@ -90,7 +93,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 key.bytes().length(),
                 terms,
                 (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, key),
-                ClientMap::firstOf);
+                found -> noted(key, found));
     }
 
     /** Reads the entry when other writers give way to this client. A node of an older release answers at once. */
@@ -101,11 +104,18 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 (session, ms) -> session.version >= Call.FUNCTIONS_VERSION
                         ? new Call.Reserve(name, calls.mayCreate(), ms, session.id, key, turnMs)
                         : new Call.Get(name, calls.mayCreate(), ms, key),
-                ClientMap::firstOf);
+                found -> noted(key, found));
     }
 
-    private static Optional<Stored> firstOf(final Answer.Entries found) {
-        return found.entries().stream().findFirst().map(Answer.Item::toStored);
+    private Optional<Stored> noted(final EncodedKey key, final Answer.Entries found) {
+        final Optional<Stored> entry = found.entries().stream().findFirst().map(Answer.Item::toStored);
+        recent.note(key.bytes(), entry.orElse(null));
+        return entry;
+    }
+
+    @Override
+    public Optional<Stored> recent(final EncodedKey key) {
+        return recent.get(key.bytes());
     }
 
     CompletableFuture<Integer> size(final Terms terms) {
@@ -162,31 +172,36 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<MapResult> write(final EncodedWrites writes, final Terms terms) {
+        return calls.call(
+                lane, Lane.Kind.WRITE, writes.bytes(), terms, draftOf(writes), answer -> noted(writes, answer));
+    }
+
+    private Lane.Draft draftOf(final EncodedWrites writes) {
         final List<Edit> edits = IntStream.range(0, writes.changes().size())
                 .mapToObj(i -> Edit.of(writes.keys().get(i), writes.changes().get(i)))
                 .toList();
-        return calls.call(
-                lane,
-                Lane.Kind.WRITE,
-                writes.bytes(),
-                terms,
-                (session, ms) -> {
-                    if (edits.stream().anyMatch(Edit::ephemeral)) {
-                        session.onEphemeralEntry();
-                    }
-                    return new Call.Write(
-                            name,
-                            calls.mayCreate(),
-                            ms,
-                            session.id,
-                            edits,
-                            writes.wantsFormer(),
-                            !writes.hasChosenVersions(),
-                            Call.FenceField.of(writes.fence(), session.version),
-                            writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
-                            null);
-                },
-                answer -> resultOf(answer, writes.wantsFormer()));
+        return (session, ms) -> {
+            if (edits.stream().anyMatch(Edit::ephemeral)) {
+                session.onEphemeralEntry();
+            }
+            return new Call.Write(
+                    name,
+                    calls.mayCreate(),
+                    ms,
+                    session.id,
+                    edits,
+                    writes.wantsFormer(),
+                    !writes.hasChosenVersions(),
+                    Call.FenceField.of(writes.fence(), session.version),
+                    writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
+                    null);
+        };
+    }
+
+    private MapResult noted(final EncodedWrites writes, final Answer answer) {
+        final MapResult result = resultOf(answer, writes.wantsFormer());
+        recent.onResult(writes, result);
+        return result;
     }
 
     private static MapResult resultOf(final Answer answer, final boolean wantsFormer) {

@@ -38,6 +38,11 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
         return new Change(other, condition, action, value, ticks, isOwned);
     }
 
+    /** The same put with other bytes. */
+    public Change withValue(final Bytes other) {
+        return new Change(key, condition, action, other, ticks, isOwned);
+    }
+
     /** The same change, provided that the entry is still this one; null stands for no entry. */
     public Change ifStill(final Stored current) {
         final Condition same = current == null ? Condition.ABSENT : Condition.version(current.version());

@@ -38,6 +38,11 @@ public record Condition(Kind kind, Place version) {
         return new Condition(Kind.VERSION, version);
     }
 
+    /** Whether the condition holds only for an entry that exists. */
+    public boolean needsEntry() {
+        return kind != Kind.ANY && kind != Kind.ABSENT;
+    }
+
     /** Whether the condition holds for this entry, which is null if there is none. */
     public boolean holdsFor(final Stored stored, final GroupMember writer) {
         return switch (kind) {
