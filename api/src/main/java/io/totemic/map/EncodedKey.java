@@ -23,9 +23,20 @@ import java.util.stream.Stream;
  * @param configured those of a build that uses the mapper settings of the application; null if they are the same
  * @param former those of a build without capability 11; null if they are the same
  * @param isExact whether this stands for the one entry under {@code bytes}, however those are spelled
+ * @param type null if a codec of the application has written the bytes
  */
 @InternalApi
-public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact) {
+public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean isExact, KeyType type) {
+    /** For a key of which only the bytes are known. */
+    public EncodedKey(final Bytes bytes, final Bytes configured, final Bytes former, final boolean isExact) {
+        this(bytes, configured, former, isExact, KeyType.UNKNOWN);
+    }
+
+    /** The same key for a node of release 0.6, which refuses a key that tells of its type. */
+    public EncodedKey untyped() {
+        return new EncodedKey(bytes, configured, former, isExact);
+    }
+
     /** For the entry under these bytes. */
     public static EncodedKey exactly(final Bytes stored) {
         return new EncodedKey(stored, null, null, true);

@@ -13,6 +13,7 @@ import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.payload.FixedFields;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.payload.UnknownFields;
 import java.util.ArrayList;
@@ -48,16 +49,17 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         if (keys instanceof SerializedPayloads<K> own) {
             final byte[] bytes = own.encodeKey(key);
             if (!hasSpellings && key instanceof String) {
-                return new EncodedKey(Bytes.of(bytes), null, null, false);
+                return new EncodedKey(Bytes.of(bytes), null, null, false, new KeyType(0, this));
             }
 
             return new EncodedKey(
                     Bytes.of(bytes),
                     own.configuredKey(key, bytes).map(Bytes::of).orElse(null),
                     own.formerKey(key, bytes).map(Bytes::of).orElse(null),
-                    false);
+                    false,
+                    new KeyType(FixedFields.depthOf(key.getClass()), this));
         }
-        return new EncodedKey(encode(keys, key), null, null, false);
+        return new EncodedKey(encode(keys, key), null, null, false, null);
     }
 
     public K key(final Bytes key) {
@@ -200,7 +202,7 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
     }
 
     public Optional<Entry<V>> find(final EncodedKey key, final MapContent map) {
-        return key.in(map).map(this::entry);
+        return ForeignKeys.find(key, map).map(this::entry);
     }
 
     /** The entry for which a condition does not hold. */

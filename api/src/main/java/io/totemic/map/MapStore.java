@@ -44,6 +44,11 @@ public interface MapStore<K, V> {
         return read();
     }
 
+    /** Like {@link #read}, but of a large map the snapshot may have only the first entries. */
+    default CompletionStage<Snapshot<K, V>> readSome() {
+        return read();
+    }
+
     /** An entry that was once under the key, if one is known without asking. */
     Optional<Stored> recent(EncodedKey key);
 

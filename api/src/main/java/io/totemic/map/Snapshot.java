@@ -23,7 +23,8 @@ import java.util.function.BinaryOperator;
  * costs nothing. Entries are decoded when they are read.
  *
  * <p>Methods that decode throw {@link io.totemic.UnreadableMessageException} if this node cannot read the key or value
- * that another node has written.
+ * that another node has written. Those that take a key throw {@link NotDoneException} if the map may have its entry
+ * under a key of another type.
  */
 public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
 
@@ -53,7 +54,7 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
 
     /** Whether there is an entry under this key. Decodes no value. */
     public boolean containsKey(final K key) {
-        return codec != null && codec.key(key).in(state).isPresent();
+        return codec != null && ForeignKeys.find(codec.key(key), state).isPresent();
     }
 
     /** A copy of all keys, in the order of their encoded forms. Decodes no value. */

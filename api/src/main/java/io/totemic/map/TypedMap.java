@@ -91,6 +91,12 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
         return store.read();
     }
 
+    /** See {@link MapStore#readSome}. */
+    @InternalApi
+    public CompletionStage<Snapshot<K, V>> readSome() {
+        return store.readSome();
+    }
+
     @Override
     public CompletionStage<Map<K, Entry<V>>> readPrefix(final K prefix) {
         final var unused = EntryCodec.textOf(prefix);

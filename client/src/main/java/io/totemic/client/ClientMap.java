@@ -44,6 +44,9 @@ import java.util.stream.IntStream;
 /** Turns the calls to one map into those of the protocol. Safe from any thread. */
 final class ClientMap<K, V> implements MapStore<K, V> {
 
+    /** From this version of the protocol on, a key may tell which of its fields its class fixes. */
+    private static final int KEY_TYPES_VERSION = 9;
+
     private static final Bytes ALL_KEYS = Bytes.of(new byte[0]);
     final StateCalls calls;
     final RemoteUpdates updates;
@@ -77,6 +80,17 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         return calls.callBack(snapshotOf(codec.bytesOfPrefix(prefix), calls.terms()), map -> map);
     }
 
+    @Override
+    public CompletionStage<Snapshot<K, V>> readSome() {
+        final Lane.Draft scan = (session, ms) ->
+                new Call.Scan(name, calls.mayCreate(), ms, EncodedKey.exactly(ALL_KEYS), null, null, null);
+        return calls.callBack(read(0, calls.terms(), scan, page -> page), page -> {
+            final Listing first = new Listing();
+            first.add(page);
+            return new Snapshot<>(() -> first.entries, first.place(), Role.SERVING, codec);
+        });
+    }
+
     private <T> CompletableFuture<T> read(
             final long bytes, final Terms terms, final Lane.Draft draft, final Function<Answer.Entries, T> read) {
         return calls.call(lane, Lane.Kind.REPEATABLE, bytes, terms, draft, read.compose(Answer.Entries.class::cast));
@@ -92,7 +106,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         return read(
                 key.bytes().length(),
                 terms,
-                (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, key),
+                (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, keyFor(session.version, key)),
                 found -> noted(key, found));
     }
 
@@ -102,9 +116,14 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 key.bytes().length(),
                 terms,
                 (session, ms) -> session.version >= Call.FUNCTIONS_VERSION
-                        ? new Call.Reserve(name, calls.mayCreate(), ms, session.id, key, turnMs)
-                        : new Call.Get(name, calls.mayCreate(), ms, key),
+                        ? new Call.Reserve(
+                                name, calls.mayCreate(), ms, session.id, keyFor(session.version, key), turnMs)
+                        : new Call.Get(name, calls.mayCreate(), ms, key.untyped()),
                 found -> noted(key, found));
+    }
+
+    private static EncodedKey keyFor(final int version, final EncodedKey key) {
+        return version >= KEY_TYPES_VERSION ? key : key.untyped();
     }
 
     private Optional<Stored> noted(final EncodedKey key, final Answer.Entries found) {
@@ -177,10 +196,12 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     private Lane.Draft draftOf(final EncodedWrites writes) {
-        final List<Edit> edits = IntStream.range(0, writes.changes().size())
-                .mapToObj(i -> Edit.of(writes.keys().get(i), writes.changes().get(i)))
-                .toList();
         return (session, ms) -> {
+            final List<Edit> edits = IntStream.range(0, writes.changes().size())
+                    .mapToObj(i -> Edit.of(
+                            keyFor(session.version, writes.keys().get(i)),
+                            writes.changes().get(i)))
+                    .toList();
             if (edits.stream().anyMatch(Edit::ephemeral)) {
                 session.onEphemeralEntry();
             }

@@ -39,6 +39,11 @@ public final class Spellings {
         return new Spellings(respell, TreePMap.empty(), TreePMap.empty(), TreePSet.empty());
     }
 
+    /** Whether all keys are canonical, as far as this index knows. */
+    public boolean isEmpty() {
+        return canonicalByOther.isEmpty();
+    }
+
     /** The other spellings under which this key has an entry. */
     public Set<Bytes> othersOf(final Bytes canonical) {
         return othersByCanonical.getOrDefault(canonical, TreePSet.empty());
