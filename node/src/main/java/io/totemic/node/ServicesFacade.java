@@ -46,7 +46,6 @@ final class ServicesFacade implements NodeServices {
     private final QuorumFacade quorum;
     private final ApplicationSide application;
     private final NodeResources resources;
-    private final NamePrefix prefix;
     private final NodeJournal journal = new NodeJournal();
     private final CompletableFuture<ClusterConfig> startedWith = new CompletableFuture<>();
 
@@ -61,7 +60,7 @@ final class ServicesFacade implements NodeServices {
         this.quorum = quorum;
         this.application = application;
         this.resources = resources;
-        prefix = NamePrefix.of(application.system().settings().config().getString(PREFIX));
+        resources.prefix(NamePrefix.of(application.system().settings().config().getString(PREFIX)));
     }
 
     /** The start of a real node begins. A simulated node has no sockets, and never gets here. */
@@ -80,12 +79,12 @@ final class ServicesFacade implements NodeServices {
 
     @Override
     public NamePrefix prefix() {
-        return prefix;
+        return resources.prefix();
     }
 
     @Override
     public String resolve(final UnaryOperator<String> groupOf, final String given) {
-        final String name = prefix.resolve(Objects.requireNonNull(given, "name"));
+        final String name = prefix().resolve(Objects.requireNonNull(given, "name"));
         if (name.length() > given.length()) {
             resources.hiddenStates().onOpening(groupOf.apply(name), groupOf.apply(given));
         } else {

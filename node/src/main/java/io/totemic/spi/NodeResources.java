@@ -4,6 +4,7 @@
  */
 package io.totemic.spi;
 
+import io.totemic.NamePrefix;
 import io.totemic.Replicas;
 import io.totemic.async.Activities;
 import io.totemic.async.HeldLocks;
@@ -43,6 +44,7 @@ public final class NodeResources implements Replicas.Source {
     private final OpenStates openStates = new OpenStates(keeping, budget::sparesMax);
     private final ReplicaRegistry registry = new ReplicaRegistry(budget, keeping, openStates);
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
+    private volatile NamePrefix prefix = NamePrefix.NONE;
     private volatile LifeStore lives = LifeStore.NONE;
     private volatile NodeSet configured = NodeSet.EMPTY;
     private volatile Supplier<CompletableFuture<FileInventory>> inventory =
@@ -130,6 +132,16 @@ public final class NodeResources implements Replicas.Source {
 
     public FencingTokens fencingTokens() {
         return fencingTokens;
+    }
+
+    /** Sets the prefix of all names that the application uses later. */
+    public void prefix(final NamePrefix other) {
+        prefix = other;
+    }
+
+    /** The prefix of the application on this node. */
+    public NamePrefix prefix() {
+        return prefix;
     }
 
     /** The states that the prefix of this node may hide. */

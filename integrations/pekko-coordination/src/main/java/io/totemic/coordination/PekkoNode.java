@@ -71,7 +71,7 @@ final class PekkoNode implements Extension {
         return node;
     }
 
-    /** The locks behind the leases of this actor system. They need no prefix, since Pekko names them after the system. */
+    /** The locks behind the leases. They need no prefix, since Pekko names them after the actor system. */
     synchronized Locks locks() {
         if (locks == null) {
             locks = Locks.open(node, node.services().prefix().fullNameOf(TABLE));

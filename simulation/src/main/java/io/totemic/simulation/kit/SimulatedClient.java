@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.kit;
 
+import io.totemic.NamePrefix;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Forms;
@@ -114,14 +115,15 @@ public final class SimulatedClient {
             final SimulatedCluster cluster,
             final ClientNetwork network,
             final List<NodeId> servers,
-            final Duration sessionTimeout) {
+            final Duration sessionTimeout,
+            final NamePrefix prefix) {
         this.cluster = cluster;
         this.network = network;
         this.servers = servers;
         random = cluster.random().split();
         clockNs = random.nextLong();
         name = network.nextName();
-        client = TotemicClient.over(wire, name, sessionTimeout);
+        client = TotemicClient.over(wire, name, sessionTimeout, prefix);
     }
 
     /** The client as its application sees it. */

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.kit;
 
+import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
@@ -28,6 +29,7 @@ import io.totemic.simulation.schedule.Step;
 import io.totemic.simulation.user.Owner;
 import io.totemic.simulation.user.RunLog;
 import io.totemic.simulation.user.UserCode;
+import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -84,6 +86,7 @@ public final class SimulatedCluster {
 
     private final InjectedFaults faults;
     private final Coordinators coordinators;
+    private NamePrefix prefix;
     private final List<Step> applied = new ArrayList<>();
 
     private long pausedUntilNs;
@@ -94,6 +97,7 @@ public final class SimulatedCluster {
         this.seed = seed;
         faults = new InjectedFaults(this, run.takeover());
         coordinators = new Coordinators(run);
+        prefix = NamePrefix.of(run.systemSettings().getString("totemic.prefix"));
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
@@ -756,7 +760,19 @@ public final class SimulatedCluster {
                 servers.length == 0
                         ? all.asList()
                         : Arrays.stream(servers).mapToObj(NodeId::of).toList(),
-                sessionTimeout);
+                sessionTimeout,
+                prefix);
+    }
+
+    /**
+     * Gives the nodes and clients that start from now on this prefix, in place of {@code totemic.prefix}. Call it
+     * before anything is opened on each node.
+     */
+    @InternalApi
+    public SimulatedCluster usePrefix(final NamePrefix other) {
+        prefix = other;
+        onStarted.add(node -> NodeServices.of(run.totemic(node)).resources().prefix(other));
+        return this;
     }
 
     /** Runs an action again and again, outside of all nodes. */

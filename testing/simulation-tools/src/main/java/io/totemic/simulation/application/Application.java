@@ -86,7 +86,7 @@ final class Application {
                 if (!notKeeping.contains(node.self())) {
                     Keeper.startBesideApplication(node);
                 }
-                add(new NodeInstance(node, stage.hosts(), mapSettings, stage.findings()));
+                add(new NodeInstance(node, stage, mapSettings));
             }
             return node;
         });
@@ -103,7 +103,7 @@ final class Application {
     void startClient() {
         final SimulatedClient client = clientFaults.start(stage.cluster());
         client.drift(DRIFT_MAX_PER_MILLE * stage.random().nextInt(-1, 2));
-        add(new ClientInstance("client " + ++clientsStarted, client, stage.findings()));
+        add(new ClientInstance(++clientsStarted, client, stage));
     }
 
     private void add(final Instance instance) {

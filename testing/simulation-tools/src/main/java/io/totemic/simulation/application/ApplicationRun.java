@@ -146,7 +146,7 @@ public final class ApplicationRun {
         setup.traits().forEach(trait -> findings.count("runs with " + trait));
         findings.tell("nodes " + setup.nodes() + ", keepers {" + setup.keepers() + "}, busy {" + setup.busy() + "}, "
                 + setup.traits());
-        cluster.beginRingsBehind(setup.initialSeq());
+        cluster.usePrefix(setup.prefix()).beginRingsBehind(setup.initialSeq());
         if (setup.isEncrypted()) {
             cluster.encrypt();
         } else if (setup.mayEncryptLater()) {

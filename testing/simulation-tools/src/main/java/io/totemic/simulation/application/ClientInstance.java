@@ -22,8 +22,8 @@ final class ClientInstance extends Instance {
     private final SimulatedClient client;
     private boolean isAlive = true;
 
-    ClientInstance(final String name, final SimulatedClient client, final Findings findings) {
-        super(name, findings);
+    ClientInstance(final int number, final SimulatedClient client, final Stage stage) {
+        super("client " + number, stage, number % 2 == 0);
         this.client = client;
     }
 
@@ -54,7 +54,7 @@ final class ClientInstance extends Instance {
     @Override
     CompletionStage<Optional<Grant>> acquire(final String key, final Duration patience) {
         return client.totemic()
-                .acquire(key, Mode.EXCLUSIVE, patience)
+                .acquire(spell(key), Mode.EXCLUSIVE, patience)
                 .thenApply(granted ->
                         granted.map(held -> new Grant(held.token(), held::isHeld, held.whenLost(), held::close)))
                 .exceptionallyCompose(failure -> isRefusedByLoneNode(failure)
@@ -70,26 +70,26 @@ final class ClientInstance extends Instance {
 
     @Override
     Election election(final String name) {
-        return client.totemic().election(name);
+        return client.totemic().election(spell(name));
     }
 
     @Override
     SharedMap<String, String> map(final String name) {
-        return client.totemic().map(name, String.class, String.class);
+        return client.totemic().map(spell(name), String.class, String.class);
     }
 
     @Override
     WorkQueue<String> queue(final String name) {
-        return client.totemic().queue(name, String.class);
+        return client.totemic().queue(spell(name), String.class);
     }
 
     @Override
     WorkQueue<String> queue(final String name, final PayloadCodec<String> codec) {
-        return client.totemic().queue(name, codec);
+        return client.totemic().queue(spell(name), codec);
     }
 
     @Override
     Topic<String> topic(final String name) {
-        return client.totemic().topic(name, String.class);
+        return client.totemic().topic(spell(name), String.class);
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.NamePrefix;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.map.MapSettings;
@@ -72,6 +73,7 @@ final class Feature {
 
     final Kind kind;
     private final String name;
+    private final String inCluster;
     private final List<String> confirmed = new ArrayList<>();
 
     /** All that was written before the last destruction. */
@@ -79,17 +81,18 @@ final class Feature {
 
     private int written;
 
-    Feature(final Kind kind, final int number) {
+    Feature(final Kind kind, final int number, final NamePrefix prefix) {
         this.kind = kind;
         name = "feature_" + number + "/" + kind.name().toLowerCase(Locale.ROOT);
+        inCluster = prefix.resolve(name);
     }
 
     String group() {
         return switch (kind) {
-            case MAP, TUNED_MAP, MAP_IN_MEMORY -> MapStore.KIND.groupOf(name);
-            case QUEUE -> QueueStore.KIND.groupOf(name);
-            case TOPIC -> TopicStore.KIND.groupOf(name);
-            case MACHINE -> name;
+            case MAP, TUNED_MAP, MAP_IN_MEMORY -> MapStore.KIND.groupOf(inCluster);
+            case QUEUE -> QueueStore.KIND.groupOf(inCluster);
+            case TOPIC -> TopicStore.KIND.groupOf(inCluster);
+            case MACHINE -> inCluster;
         };
     }
 
@@ -117,7 +120,7 @@ final class Feature {
                 final var service = new ReplicatedService<>(
                         node,
                         ReplicatedType.of(
-                                name, new Journal(), ReplicationSettings.of(texts, texts), texts, TUNED_TIMEOUT),
+                                inCluster, new Journal(), ReplicationSettings.of(texts, texts), texts, TUNED_TIMEOUT),
                         () -> {});
                 yield new Handle(value -> service.execute(Draft.of(value)), service::close, null);
             }

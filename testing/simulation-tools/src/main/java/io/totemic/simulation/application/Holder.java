@@ -100,7 +100,9 @@ final class Holder implements Workload.Worker {
         paused = paused.filter(late -> !late.token.equals(token));
         isReading = true;
         instance.await(
-                guarded.isFenced ? fenced(token, map.fencedBy(key, token).get(key)) : map.get(key),
+                guarded.isFenced
+                        ? fenced(token, map.fencedBy(instance.spell(key), token).get(key))
+                        : map.get(key),
                 entry -> {
                     isReading = false;
                     entry.ifPresent(
@@ -129,7 +131,9 @@ final class Holder implements Workload.Worker {
         final String text = Counter.textOf(ended.value + 1);
         final Place before = guarded.revisions.greatest();
         final CompletionStage<Place> put = guarded.isFenced
-                ? fenced(ended.token, map.fencedBy(key, ended.token).put(key, text))
+                ? fenced(
+                        ended.token,
+                        map.fencedBy(instance.spell(key), ended.token).put(key, text))
                 : map.put(key, text);
         instance.await(
                 put,

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.NamePrefix;
 import io.totemic.PayloadCodec;
 import io.totemic.lock.Election;
 import io.totemic.map.NotDoneException;
@@ -30,9 +31,18 @@ abstract class Instance {
     private final String name;
     private final Findings findings;
 
-    Instance(final String name, final Findings findings) {
+    /** What it writes before each name: nothing, or the prefix, which must make no difference. */
+    private final NamePrefix written;
+
+    Instance(final String name, final Stage stage, final boolean writesFullNames) {
+        written = writesFullNames ? stage.setup().prefix() : NamePrefix.NONE;
         this.name = name;
-        this.findings = findings;
+        findings = stage.findings();
+    }
+
+    /** A name as this instance writes it. */
+    final String spell(final String given) {
+        return written.resolve(given);
     }
 
     abstract boolean isAlive();

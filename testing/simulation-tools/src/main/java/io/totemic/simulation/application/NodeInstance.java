@@ -39,14 +39,10 @@ final class NodeInstance extends Instance {
     private final List<Runnable> hungListeners = new ArrayList<>();
     private boolean areListenersHanging;
 
-    NodeInstance(
-            final TotemicNode totemic,
-            final Hosts hosts,
-            final MapSettings<String, String> mapSettings,
-            final Findings findings) {
-        super("node " + totemic.self(), findings);
+    NodeInstance(final TotemicNode totemic, final Stage stage, final MapSettings<String, String> mapSettings) {
+        super("node " + totemic.self(), stage, totemic.self().value() % 2 == 0);
         this.totemic = totemic;
-        this.hosts = hosts;
+        hosts = stage.hosts();
         this.mapSettings = mapSettings;
         locks = Locks.open(totemic, LockEngine.DEFAULT_TABLE);
     }
@@ -90,7 +86,7 @@ final class NodeInstance extends Instance {
 
     @Override
     CompletionStage<Optional<Grant>> acquire(final String key, final Duration patience) {
-        return locks.acquire(key, Mode.EXCLUSIVE, patience)
+        return locks.acquire(spell(key), Mode.EXCLUSIVE, patience)
                 .thenApply(attempt -> attempt instanceof Locks.Held held
                         ? Optional.of(new Grant(held.token(), held::isHeld, held.whenLost(), held::close))
                         : Optional.empty());
@@ -98,27 +94,27 @@ final class NodeInstance extends Instance {
 
     @Override
     Election election(final String name) {
-        return LeaderElection.open(totemic, name);
+        return LeaderElection.open(totemic, spell(name));
     }
 
     @Override
     SharedMap<String, String> map(final String name) {
         maps.values().removeIf(SharedMap::isClosed);
-        return maps.computeIfAbsent(name, absent -> ReplicatedMap.open(totemic, name, mapSettings));
+        return maps.computeIfAbsent(name, absent -> ReplicatedMap.open(totemic, spell(name), mapSettings));
     }
 
     @Override
     WorkQueue<String> queue(final String name) {
-        return ReplicatedQueue.open(totemic, name, QueueSettings.of(String.class));
+        return ReplicatedQueue.open(totemic, spell(name), QueueSettings.of(String.class));
     }
 
     @Override
     WorkQueue<String> queue(final String name, final PayloadCodec<String> codec) {
-        return ReplicatedQueue.open(totemic, name, QueueSettings.of(codec));
+        return ReplicatedQueue.open(totemic, spell(name), QueueSettings.of(codec));
     }
 
     @Override
     Topic<String> topic(final String name) {
-        return ReplicatedTopic.open(totemic, name, Events.SETTINGS.durable());
+        return ReplicatedTopic.open(totemic, spell(name), Events.SETTINGS.durable());
     }
 }

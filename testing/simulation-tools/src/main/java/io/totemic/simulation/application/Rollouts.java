@@ -109,7 +109,8 @@ final class Rollouts implements Episode {
                     stage.anyOf(Stream.of(Feature.Kind.values())
                             .filter(this::isPossible)
                             .toList()),
-                    features.size()));
+                    features.size(),
+                    stage.setup().prefix()));
             release.add(features.get(features.size() - 1));
         }
         releases.add(release);

@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.NamePrefix;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param mayEncryptLater whether the nodes begin without encryption, and a reload may turn it on
  * @param followsCorosync whether the hosts have the low ring sequences that Corosync has left
  * @param isOlderBuild whether the nodes begin with the previous build, and are upgraded first
+ * @param prefix of all instances of the application
  * @param pause the mean time between two calls of one instance to one service
  */
 record Setup(
@@ -33,10 +35,13 @@ record Setup(
         boolean mayEncryptLater,
         boolean followsCorosync,
         boolean isOlderBuild,
+        NamePrefix prefix,
         Duration pause) {
 
     static final int NODES_MIN = 3;
     static final long SMALL_BUDGET_BYTES = 2L << 20;
+
+    private static final List<String> PREFIXES = List.of("", "shop/", "", "", "", "", "shop-", "");
 
     /** An old ring passes its wrap within the first seconds of its load. */
     private static final int FRAMES_TO_WRAP_MIN = 100;
@@ -85,6 +90,7 @@ record Setup(
                 !isEncrypted && Math.floorMod(seed, 5) == 2,
                 Math.floorMod(seed, 7) == 4,
                 random.nextInt(12) == 0,
+                NamePrefix.of(PREFIXES.get(Math.floorMod(seed, PREFIXES.size()))),
                 Duration.ofMillis(random.nextBoolean() ? 1_000 : 2_500));
     }
 
@@ -100,6 +106,7 @@ record Setup(
                 mayEncryptLater,
                 followsCorosync,
                 false,
+                prefix,
                 pause);
     }
 
@@ -129,7 +136,8 @@ record Setup(
                         hasSmallBudget ? "a small budget" : "",
                         isEncrypted ? "encryption" : "",
                         followsCorosync ? "sequences of Corosync" : "",
-                        isOlderBuild ? "an older build" : "")
+                        isOlderBuild ? "an older build" : "",
+                        prefix.isEmpty() ? "" : "a prefix")
                 .filter(trait -> !trait.isEmpty())
                 .toList();
     }
