@@ -101,7 +101,7 @@ final class ReferencePagesTest {
                 That document also describes each parameter and response. [HTTP](http.md) has examples, and explains how
                 to set up a token or a client certificate.
 
-                | route | what it answers or does | parameters | always needs a token or certificate |
+                | route | what it answers or does | parameters | needs |
                 |---|---|---|---|
                 """);
         final Path file = HOME.resolve("http-management/src/main/resources/io/totemic/management/openapi.json");
@@ -115,9 +115,7 @@ final class ReferencePagesTest {
                                 path.getKey(),
                                 route.get("summary").asText(),
                                 String.join(", ", route.path("parameters").findValuesAsText("name")),
-                                route.has("security")
-                                        ? (path.getKey().startsWith("/client/") ? "client token" : "yes")
-                                        : "no"));
+                                route.path("x-needs").asText("client token")));
             }
         }
         assertCommitted("routes.md", page);
