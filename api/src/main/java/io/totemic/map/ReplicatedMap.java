@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -225,7 +226,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      */
     public CompletionStage<Done> closeAsync() {
         close();
-        return store.whenStopped();
+        // Other callers may still hold this handle.
+        return isClosed() ? store.whenStopped() : CompletableFuture.completedStage(Done.getInstance());
     }
 
     /**

@@ -185,7 +185,11 @@ public interface SharedMap<K, V> extends AutoCloseable {
     /** Whether this was closed or destroyed. */
     boolean isClosed();
 
-    /** Closes the map in this process. Its entries remain in the cluster. */
+    /**
+     * Closes the map in this process. Its entries remain in the cluster.
+     *
+     * <p>A handle from a {@code Coordinator} closes only when each caller that has got it has closed it.
+     */
     @Override
     void close();
 }

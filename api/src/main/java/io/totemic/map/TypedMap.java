@@ -37,13 +37,12 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     private final Activities activities;
     private final FenceNames fenceNames;
     private final FailedWrites failures;
-    private final SharedHandle sharing;
+    private final SharedHandle sharing = new SharedHandle();
 
     public TypedMap(
             final String name, final MapStore<K, V> store, final Activities activities, final NamePrefix prefix) {
         fenceNames = new FenceNames(prefix);
         failures = new FailedWrites(MapStore.KIND.noun(), name);
-        sharing = new SharedHandle(MapStore.KIND.noun(), name, activities);
         this.store = store;
         this.activities = activities;
     }
@@ -223,7 +222,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     }
 
     private Subscription listen(final Function<Gate, Subscription> start) {
-        final Gate gate = sharing.newGate();
+        final Gate gate = new Gate();
         return new GatedSubscription(gate, start.apply(gate))
                 .listedIn(activities, Activities.Kind.LISTENER, store::isClosed);
     }
@@ -264,8 +263,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public void close() {
-        sharing.onClosing();
-        store.close();
+        sharing.release(store::close);
     }
 
     @InternalApi

@@ -45,7 +45,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     private final Executor handlers;
     private final Activities activities;
     private final FailedWrites failures;
-    private final SharedHandle sharing;
+    private final SharedHandle sharing = new SharedHandle();
 
     /** {@code handlers} has a thread for each task, so that blocking handlers hold up no callbacks. */
     public TypedQueue(
@@ -62,7 +62,6 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         this.handlers = handlers;
         this.activities = activities;
         failures = new FailedWrites(QueueStore.KIND.noun(), name);
-        sharing = new SharedHandle(QueueStore.KIND.noun(), name, activities);
     }
 
     @Override
@@ -319,7 +318,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         if (isClosed()) {
             throw new IllegalStateException("queue " + name + " is closed: open it again");
         }
-        final Gate gate = sharing.newGate();
+        final Gate gate = new Gate();
         final var source = new JobRunner.Source<>(name, store, codec, callbacks, activities);
         final Subscription consumer = store.consume(slots, terms, new JobRunner<>(source, threads, gate, work)::accept);
         return new GatedSubscription(gate, consumer).listedIn(activities, Activities.Kind.CONSUMER, store::isClosed);
@@ -348,8 +347,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public void close() {
-        sharing.onClosing();
-        store.close();
+        sharing.release(store::close);
     }
 
     @InternalApi

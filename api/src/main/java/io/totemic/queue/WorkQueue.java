@@ -174,6 +174,8 @@ public interface WorkQueue<T> extends AutoCloseable {
     /**
      * Refuses further calls, and returns at once. Running handlers have 3 s to finish. After that their jobs go to
      * other consumers, which costs them no attempt.
+     *
+     * <p>A handle from a {@code Coordinator} closes only when each caller that has got it has closed it.
      */
     @Override
     void close();

@@ -8,6 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
@@ -61,6 +62,7 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
      */
     public CompletionStage<Done> closeAsync() {
         close();
-        return stopped.get();
+        // Other callers may still hold this handle.
+        return isClosed() ? stopped.get() : CompletableFuture.completedStage(Done.getInstance());
     }
 }

@@ -64,7 +64,11 @@ public interface Topic<T> extends AutoCloseable {
     /** Whether this was closed or destroyed. */
     boolean isClosed();
 
-    /** Closes the topic in this process, and ends its subscriptions here. Its events remain in the cluster. */
+    /**
+     * Closes the topic in this process, and ends its subscriptions here. Its events remain in the cluster.
+     *
+     * <p>A handle from a {@code Coordinator} closes only when each caller that has got it has closed it.
+     */
     @Override
     void close();
 }

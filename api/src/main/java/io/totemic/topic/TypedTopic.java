@@ -33,7 +33,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     private final Cursors cursors;
     private final Activities activities;
     private final FailedWrites failures;
-    private final SharedHandle sharing;
+    private final SharedHandle sharing = new SharedHandle();
 
     public TypedTopic(
             final String name, final TopicStore store, final PayloadCodec<T> codec, final Activities activities) {
@@ -42,7 +42,6 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         this.codec = codec;
         this.activities = activities;
         failures = new FailedWrites(TopicStore.KIND.noun(), name);
-        sharing = new SharedHandle(TopicStore.KIND.noun(), name, activities);
         cursors = new Cursors(store);
     }
 
@@ -74,7 +73,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public Subscription subscribe(final From from, final String prefix, final TopicListener<? super T> listener) {
-        final Gate gate = sharing.newGate();
+        final Gate gate = new Gate();
         final Listening<T> subscriber = new Listening<>(name, gate, Objects.requireNonNull(listener, "listener"));
         final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
         return new GatedSubscription(gate, cursor::cancel)
@@ -144,8 +143,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
 
     @Override
     public void close() {
-        sharing.onClosing();
-        store.close();
+        sharing.release(store::close);
     }
 
     @InternalApi

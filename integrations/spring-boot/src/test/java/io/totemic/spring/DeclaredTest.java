@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
@@ -295,21 +296,19 @@ final class DeclaredTest {
     }
 
     @Test
-    void shouldWarnWhenAClosedHandleEndsAConsumerThatOtherCodeHasAdded() {
+    void shouldCloseASharedHandleOnlyWhenAllItsHoldersHave() {
         final Coordinator totemic =
                 applications.start("shop", "alone=true", Logged.class).getBean(Coordinator.class);
-        try (WorkQueue<String> own = totemic.queue("own", String.class)) {
-            own.consume(1, job -> {});
-        }
-        totemic.queue("shared", String.class).consume(1, job -> {});
+        final CompletableFuture<String> handled = new CompletableFuture<>();
+        final WorkQueue<String> queue = totemic.queue("shared", String.class);
+        queue.consume(1, job -> handled.complete(job.value()));
 
         totemic.queue("shared", String.class).close();
+        queue.putAndWait("mail");
 
-        assertThat(Logged.stop())
-                .filteredOn(line -> line.startsWith("Closing"))
-                .singleElement()
-                .asString()
-                .contains("queue shared has ended its consumers");
+        assertThat(handled).succeedsWithin(Duration.ofSeconds(30)).isEqualTo("mail");
+        queue.close();
+        assertThat(queue.isClosed()).isTrue();
     }
 
     @Test

@@ -116,7 +116,8 @@ final class ReplacedClusterTest {
 
     @SimulatedTest(seeds = 2)
     void shouldLeaveAStateDestroyedWhenTheSameClusterRestarts(final SimulatedCluster cluster) {
-        final SharedMap<String, String> books = start(cluster).map("books", String.class, String.class);
+        final TotemicClient client = start(cluster);
+        final SharedMap<String, String> books = client.map("books", String.class, String.class);
         cluster.await(books.put("key", ""), MINUTE);
         cluster.await(
                 cluster.client(1)
@@ -128,6 +129,8 @@ final class ReplacedClusterTest {
         cluster.kill(1, 2, 3).runFor(Duration.ofSeconds(20)).start().runFor(MINUTE);
 
         assertThatThrownBy(() -> cluster.await(books.put("key", ""), MINUTE)).hasStackTraceContaining("was destroyed");
+        client.map("books", String.class, String.class).close();
+        cluster.await(client.map("books", String.class, String.class).put("key", ""), MINUTE);
     }
 
     @SimulatedTest(seeds = 1)

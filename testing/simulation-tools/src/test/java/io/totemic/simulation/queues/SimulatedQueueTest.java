@@ -255,9 +255,10 @@ final class SimulatedQueueTest {
     void shouldLetAClientWaitForAQueueThatWasClosedBefore(final SimulatedCluster given) {
         start(given);
         final TotemicClient client = cluster.client(3).totemic();
-        final CompletableFuture<Void> end = occupy(client.queue("it", String.class));
+        final WorkQueue<String> queue = client.queue("it", String.class);
+        final CompletableFuture<Void> end = occupy(queue);
 
-        client.queue("it", String.class).close();
+        queue.close();
         client.queue("other", String.class);
         client.closeAsync();
         cluster.runFor(SOON);
