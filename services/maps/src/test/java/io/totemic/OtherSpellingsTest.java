@@ -6,6 +6,7 @@ package io.totemic;
 
 import static io.totemic.LoneNode.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -13,6 +14,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
+import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.replicated.Place;
 import java.nio.file.Files;
@@ -27,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,8 +237,14 @@ final class OtherSpellingsTest {
                             node.totemic(), "invoices", MapSettings.of(type, String.class))
                     .asMap();
 
-            assertThat(map.put(key, "new")).isNull();
-            assertThat(map.remove(key)).isEqualTo("new");
+            final List<ThrowingCallable> calls = List.of(
+                    () -> map.put(key, "new"),
+                    () -> map.remove(key),
+                    () -> map.containsKey(key),
+                    () -> map.computeIfPresent(key, (same, value) -> "new"));
+            calls.forEach(call -> assertThatThrownBy(call)
+                    .isInstanceOf(NotDoneException.class)
+                    .hasMessageContaining("could miss its entry"));
 
             assertThat(map.values()).containsExactlyInAnyOrder("a", "b", "c", "first", "second");
         }

@@ -9,7 +9,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import io.totemic.map.EncodedKey;
+import io.totemic.map.KeyType;
 import io.totemic.map.data.Bytes;
+import io.totemic.payload.FixedFields;
 import io.totemic.payload.PayloadJson;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.replicated.Place;
@@ -26,6 +28,7 @@ import java.util.UUID;
  */
 final class DataForms {
     private static final String BASE64 = "base64";
+    private static final String FIXED_DEPTH = "fixedDepth";
 
     private static final String INT = "int";
     private static final String LONG = "long";
@@ -52,16 +55,25 @@ final class DataForms {
         Bytes configured = null;
         Bytes former = null;
         boolean isExact = false;
+        int fixedDepth = 0;
         for (String field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
             in.nextToken();
             switch (isKey ? field : "") {
                 case "configured" -> configured = Bytes.of(in.getBinaryValue());
                 case "former" -> former = Bytes.of(in.getBinaryValue());
                 case "exact" -> isExact = in.getBooleanValue();
+                case FIXED_DEPTH -> fixedDepth = readDepth(in);
                 default -> throw wrongForm(in);
             }
         }
-        return new EncodedKey(bytes, configured, former, isExact);
+        return new EncodedKey(bytes, configured, former, isExact, new KeyType(fixedDepth, null));
+    }
+
+    private static int readDepth(final JsonParser in) throws IOException {
+        if (!in.hasToken(JsonToken.VALUE_NUMBER_INT) || in.getIntValue() < 0 || in.getIntValue() > FixedFields.ALL) {
+            throw JsonMappingException.from(in, FIXED_DEPTH + " must be a number from 0 to " + FixedFields.ALL);
+        }
+        return in.getIntValue();
     }
 
     private static byte[] readForm(final String form, final JsonParser in, final boolean isKey) throws IOException {
@@ -158,6 +170,9 @@ final class DataForms {
         }
         if (key.former() != null) {
             out.writeBinaryField("former", key.former().content());
+        }
+        if (key.type() != null && key.type().fixedDepth() > 0) {
+            out.writeNumberField(FIXED_DEPTH, key.type().fixedDepth());
         }
         if (key.isExact()) {
             out.writeBooleanField("exact", true);

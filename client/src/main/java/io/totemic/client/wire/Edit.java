@@ -12,7 +12,10 @@ import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
 import io.totemic.replicated.Place;
 
-/** One change of a write, as a client sends it. Without an action it is a put. */
+/**
+ * One change of a write, as a client sends it. Without an action it is a put, which keeps the lifetime of the entry if
+ * it demands one, by its version or its existence, and gives no other lifetime.
+ */
 @InternalApi
 public record Edit(
         EncodedKey key,
@@ -25,7 +28,11 @@ public record Edit(
     private static final long TTL_SECONDS_MAX = 1L << 51;
 
     public Edit {
-        action = action == null ? Change.Action.PUT : action;
+        if (action == null) {
+            final boolean keepsLifetime =
+                    (ifVersion != null || Boolean.TRUE.equals(ifExists)) && ttlSeconds == null && !ephemeral;
+            action = keepsLifetime ? Change.Action.PUT_KEEPING_LIFETIME : Change.Action.PUT;
+        }
         final boolean isPut = action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME;
         Limits.require(key != null, "key is missing");
         Limits.require(isPut == (value != null), "a put needs a value, and no other action takes one");

@@ -383,7 +383,8 @@ public final class MapState implements MapContent, Timed {
                 "the size of the map does not match its entries");
         Spellings index = notes.spellings();
         if (before == null) {
-            index = index.plus(key, isCanonical, newEntries);
+            // A writer speaks for its own classes. Other spellings show that those may differ from ours.
+            index = index.plus(key, isCanonical && index.isEmpty(), newEntries);
         } else if (after == null) {
             index = index.minus(key, newEntries);
         }

@@ -13,6 +13,7 @@ import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.ForeignKeys;
 import io.totemic.map.KeyFunction;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -69,7 +70,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     @Override
     public Optional<Stored> find(final EncodedKey key) {
-        return key.in(read().state());
+        return ForeignKeys.find(key, read().state());
     }
 
     @Override

@@ -182,6 +182,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         sender = new Sender(
                 replica,
                 () -> role,
+                () -> latest.map().state(),
                 limit,
                 services.resources().fencingTokens(),
                 remembered,

@@ -12,8 +12,13 @@ import io.totemic.client.wire.Edit;
 import io.totemic.client.wire.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
+import io.totemic.map.ForeignKeys;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
+import io.totemic.map.RepeatedKeys;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -122,8 +127,14 @@ final class MapRequests implements ClientRequests {
             final Optional<GuestCall> guest,
             final Reply<?> interest) {
         if (call instanceof Call.Write write) {
+            final List<Change> changes =
+                    write.changes().stream().map(Edit::toChange).toList();
+            final Optional<String> repeated = RepeatedKeys.refusalOf(changes, write.fence() != null);
+            if (repeated.isPresent()) {
+                throw new NotDoneException(Reason.REFUSED, repeated.get());
+            }
             final EncodedWrites writes = new EncodedWrites(
-                    write.changes().stream().map(Edit::toChange).toList(),
+                    changes,
                     write.changes().stream().map(Edit::key).toList(),
                     write.returnFormer(),
                     !write.allSpellings(),
@@ -147,7 +158,7 @@ final class MapRequests implements ClientRequests {
                 : map.read(writer, interest);
         return read.thenApply(moment -> {
             final Optional<Stored> found =
-                    call instanceof Call.ToKey toKey ? toKey.key().in(moment.state()) : Optional.empty();
+                    call instanceof Call.ToKey toKey ? ForeignKeys.find(toKey.key(), moment.state()) : Optional.empty();
             return Answer.Entries.of(
                     moment.place(),
                     moment.state().entries().size(),

@@ -36,6 +36,7 @@ import java.util.function.ToLongFunction;
 /** A write of this node that has no answer yet. If a guard of {@link OtherSpellings} fails, the write is revised. */
 final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     private final EncodedWrites writes;
+    private final KeyTypeGuard keyTypes;
     private final Hints hints;
     private final ToLongFunction<MapState> limit;
     private final FencingTokens tokens;
@@ -57,8 +58,10 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             final FencingTokens tokens,
             final boolean isAdmitted,
             final Optional<GuestCall> guest,
+            final KeyTypeGuard keyTypes,
             final Consumer<Answer<MapResult>> client) {
         this.writes = writes;
+        this.keyTypes = keyTypes;
         this.hints = hints;
         this.limit = limit;
         this.tokens = tokens;
@@ -73,7 +76,8 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
         final boolean keepsLifetimes = replica.capabilities().has(Capability.KEPT_LIFETIMES);
         final List<Change> changes = new ArrayList<>(writes.changes().size());
         final List<Change> guards = new ArrayList<>(0);
-        boolean areCanonical = hints.hasCanonicalKeys();
+        // Other spellings may be those of another release of the application, to which ours are not canonical.
+        boolean areCanonical = hints.hasCanonicalKeys() && state.spellings().isEmpty();
         for (int i = 0; i < writes.changes().size(); i++) {
             final EncodedKey key = writes.keys().get(i);
             Change change = writes.changes().get(i);
@@ -149,7 +153,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     @Override
     public Optional<String> refusalOn(final Observation<MapState> replica) {
         return writes.fence() == null || replica.capabilities().has(Capability.JOINT_GUARANTEES)
-                ? Optional.empty()
+                ? keyTypes.refusalOn(replica.view().state())
                 : Optional.of("a node runs a build that knows no fences: upgrade all nodes");
     }
 

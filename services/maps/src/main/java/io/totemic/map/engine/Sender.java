@@ -13,6 +13,7 @@ import io.totemic.map.core.MapState;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaClient;
@@ -27,6 +28,7 @@ import java.util.function.Supplier;
 record Sender(
         ReplicaClient<MapState, MapCommand, MapResult> replica,
         Supplier<Role> role,
+        Supplier<MapContent> state,
         MapLimit limit,
         FencingTokens tokens,
         RememberedEntries<?, ?> remembered,
@@ -76,6 +78,7 @@ record Sender(
         final int spareTicks = isTimed ? replica.ticks().beforeTimedWrite() : 0;
         final Runnable onAnswered = isTimed ? replica.ticks().measure() : () -> {};
         final Consumer<WriteOutcome> onOutcome = guest.isPresent() ? outcome -> {} : sessions.onSent(writes);
+        final KeyTypeGuard keyTypes = new KeyTypeGuard(writes);
         final long number = replica.add(new OpenWrite(
                 writes,
                 new Hints(writes.wantsFormer(), hasSpellings && writes.session() == 0, spareTicks, turn),
@@ -83,12 +86,13 @@ record Sender(
                 tokens,
                 isAdmitted,
                 guest,
+                keyTypes,
                 answer -> {
                     onAnswered.run();
                     final WriteOutcome outcome = WriteOutcome.of(answer, role.get(), limit);
                     remembered.onResult(outcome.result());
                     onOutcome.accept(outcome);
-                    client.accept(outcome);
+                    keyTypes.settle(outcome, state.get(), (undo, then) -> send(undo, null, true, then), client);
                 }));
         return new Sent(replica, number);
     }

@@ -9,6 +9,7 @@ import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
+import io.totemic.map.ForeignKeys;
 import io.totemic.map.FunctionLine;
 import io.totemic.map.KeyFunction;
 import io.totemic.map.Reason;
@@ -22,6 +23,7 @@ import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Stored;
 import io.totemic.map.engine.MapSignal.UpdateDue;
 import io.totemic.map.engine.MapSignal.UpdateStep;
 import io.totemic.protocol.Capability;
@@ -111,7 +113,11 @@ final class Updates<K, V> {
                 claim(false);
             } else {
                 isClaimUnused = false;
-                line.onEntry(key.in(state).orElse(null));
+                final Optional<Stored> found = key.in(state);
+                final Optional<String> refusal =
+                        found.isPresent() ? Optional.empty() : ForeignKeys.refusalOf(key, state, stored -> true);
+                refusal.ifPresentOrElse(
+                        why -> line.onNoEntry(Reason.REFUSED, why), () -> line.onEntry(found.orElse(null)));
             }
         }
 

@@ -85,6 +85,7 @@ final class OpenWriteTest {
                 new FencingTokens(),
                 false,
                 Optional.empty(),
+                new KeyTypeGuard(EncodedWrites.of(key, change)),
                 answer -> {});
     }
 
