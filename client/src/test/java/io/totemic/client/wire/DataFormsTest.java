@@ -13,6 +13,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.UnreadableMessageException;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.replicated.Place;
@@ -57,6 +58,17 @@ final class DataFormsTest {
 
     private static <T> PayloadCodec<T> codec(final Class<T> type) {
         return PlainPayloads.codecOf(PayloadType.of(type));
+    }
+
+    @Test
+    void shouldKeepTheLifetimeOfAnEntryThatAPutDemandsUnlessItNamesAnother() throws IOException {
+        for (final String condition : List.of("'ifVersion':'" + "0".repeat(31) + "1'", "'ifExists':true")) {
+            final String put = "'key':'k','value':1," + condition;
+            assertThat(edit(put).action()).isEqualTo(Change.Action.PUT_KEEPING_LIFETIME);
+            assertThat(edit(put + ",'ttlSeconds':5").action()).isEqualTo(Change.Action.PUT);
+            assertThat(edit(put + ",'action':'PUT'").action()).isEqualTo(Change.Action.PUT);
+        }
+        assertThat(edit("'key':'k','value':1").action()).isEqualTo(Change.Action.PUT);
     }
 
     @ParameterizedTest
