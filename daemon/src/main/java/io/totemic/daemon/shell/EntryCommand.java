@@ -18,6 +18,8 @@ import io.totemic.map.Lifetime;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.SharedMap;
+import io.totemic.map.Snapshot;
+import io.totemic.map.TypedMap;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
@@ -66,7 +68,7 @@ public abstract class EntryCommand implements Callable<Integer> {
         return builder.existingMapsOnly();
     }
 
-    abstract int run(TotemicClient client) throws ExecutionException, InterruptedException;
+    abstract int run(TotemicClient client) throws ExecutionException, InterruptedException, IOException;
 
     final SharedMap<String, byte[]> mapOf(final TotemicClient client) {
         return client.map(name, PlainPayloads.codecOf(PayloadType.of(String.class)), PayloadCodec.BYTES);
@@ -158,8 +160,13 @@ public abstract class EntryCommand implements Callable<Integer> {
         @Parameters(index = "2", arity = "0..1", paramLabel = "VALUE", description = "By default standard input.")
         private String value;
 
-        @Option(names = "--json", description = "The value is JSON, for a map of numbers, records or lists.")
+        @Option(
+                names = "--json",
+                description = "The value is JSON. By default it gets the form that those of the map have.")
         private boolean isJson;
+
+        @Option(names = "--string", description = "The value is a string, whatever else the map holds.")
+        private boolean isString;
 
         @Option(names = "--typed", description = "The value is typed JSON, as get --typed prints it.")
         private boolean isTyped;
@@ -171,14 +178,25 @@ public abstract class EntryCommand implements Callable<Integer> {
                 description = "Remove the entry after this time, such as 30s or 5m.")
         private Duration ttl;
 
+        private String text;
+
+        /** Null if the map decides the form. */
         private byte[] payload;
+
         private Lifetime lifetime;
 
         @Override
         ClientBuilder prepare(final ClientBuilder builder) throws IOException {
             lifetime = ttl == null ? Lifetime.FOREVER : Lifetime.ttl(ttl);
-            final String text = value == null ? readInput() : value;
-            payload = isJson || isTyped ? Values.ofJson(text, isTyped) : PlainPayloads.ofPrimitive(text);
+            if (isString && (isJson || isTyped)) {
+                throw new IllegalArgumentException("the value is either a string or JSON: give one of these options");
+            }
+            text = value == null ? readInput() : value;
+            if (isJson || isTyped) {
+                payload = Values.ofJson(text, isTyped);
+            } else if (isString) {
+                payload = PlainPayloads.ofPrimitive(text);
+            }
             return builder;
         }
 
@@ -198,9 +216,21 @@ public abstract class EntryCommand implements Callable<Integer> {
         }
 
         @Override
-        int run(final TotemicClient client) throws ExecutionException, InterruptedException {
-            await(mapOf(client).put(key, payload, lifetime));
+        int run(final TotemicClient client) throws ExecutionException, InterruptedException, IOException {
+            final SharedMap<String, byte[]> map = mapOf(client);
+            await(map.put(key, payload == null ? formIn(map).payloadOf(text) : payload, lifetime));
             return ExitStatus.OK;
+        }
+
+        /** The form of the present entry, or else that of the first entries of the map. */
+        private ValueForm formIn(final SharedMap<String, byte[]> map) throws ExecutionException, InterruptedException {
+            final Optional<Entry<byte[]>> present = await(map.get(key));
+            if (present.isPresent()) {
+                return ValueForm.of(present.get().value());
+            }
+            final Snapshot<String, byte[]> some = await(((TypedMap<String, byte[]>) map).readSome());
+            return ValueForm.commonTo(some.state().entries().values().stream()
+                    .map(stored -> stored.value().content()));
         }
     }
 
