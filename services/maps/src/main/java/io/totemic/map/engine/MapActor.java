@@ -224,7 +224,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             begin(call.interest(), write(call));
         } else if (message instanceof WriteAll<K, V> write) {
             write(new CallWrite<>(
-                    () -> codec.encode(write.writes()),
+                    () -> codec.encode(write.writes()).completedIfKnown(latest.map()::confirmed),
                     Writer.UNCOUNTED,
                     Optional.empty(),
                     new Reply<>(),
@@ -369,17 +369,17 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
         final PendingWrite write = beginUnless(call.scope());
         final EncodedWrites guarded = encoded.under(call.scope().orElse(write.scope()));
-        final WriteGate.Passage passage = onAnswered -> sender.send(guarded, null, true, call.guest(), outcome -> {
-            write.end();
-            onAnswered.run();
-            client.accept(outcome);
-        });
+        final GatedWrite<K, V> passage = new GatedWrite<>(guarded, sender, call.guest(), write, client);
         // The writes at the gate may be waiting for this client.
         if (reservations.hasTurn(guarded.session()) && !gate.holdsWriteOf(guarded.session())) {
             reservations.beforeWrite(guarded);
             return passage.start(() -> {});
         }
-        return gate.pass(guarded, call.writer() == Writer.BLOCKING, needsView, passage);
+        return gate.pass(
+                guarded,
+                call.writer() == Writer.BLOCKING,
+                needsView || !guarded.isComplete() ? Optional.of(passage::onView) : Optional.empty(),
+                passage);
     }
 
     private Runnable update(final CallUpdate<K, V> call) {

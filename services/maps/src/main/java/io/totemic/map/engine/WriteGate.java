@@ -6,6 +6,7 @@ package io.totemic.map.engine;
 
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.Claim;
 import io.totemic.map.engine.MapSignal.GateDue;
 import io.totemic.replicated.engine.Patience;
@@ -15,7 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
@@ -123,11 +126,15 @@ final class WriteGate<K, V> {
     /**
      * Like {@link #follow}, for a write.
      *
-     * @param needsView whether it must see all writes that were answered before, to find the spellings of its keys
+     * @param onView empty unless it must see all writes that were answered before, to find the spellings of its keys
+     *     or the unknown fields of its entries
      */
     Runnable pass(
-            final EncodedWrites writes, final boolean isBlocking, final boolean needsView, final Passage passage) {
-        if (queue.isEmpty() && turns.isEmpty() && !needsView) {
+            final EncodedWrites writes,
+            final boolean isBlocking,
+            final Optional<Consumer<ReadReply<K, V>>> onView,
+            final Passage passage) {
+        if (queue.isEmpty() && turns.isEmpty() && onView.isEmpty()) {
             return passage.start(() -> {});
         }
         final Held held = new Held(passage, isBlocking, writes.bytes());
@@ -140,9 +147,10 @@ final class WriteGate<K, V> {
             giving.put(held.number, held);
             courtesy.onCall();
         }
-        if (needsView) {
+        if (onView.isPresent()) {
             held.lacksView = true;
             reads.add(true, reply -> {
+                onView.get().accept(reply);
                 held.lacksView = false;
                 advance();
             });
