@@ -13,7 +13,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
-/** Holds if the application is a client. {@code totemic.alone} overrides the servers, as it does the peers. */
+/** Holds if the application is a client. {@code totemic.alone} can outrank the servers, as it can the peers. */
 final class ClientMode implements Condition {
 
     static final boolean HAS_NODE_JARS =
@@ -38,8 +38,7 @@ final class ClientMode implements Condition {
                 .orElse(List.of());
         final String folder =
                 properties.bind("totemic.client-folder", String.class).orElse("");
-        return (!servers.isEmpty() || !folder.isEmpty())
-                && !properties.bind("totemic.alone", Boolean.class).orElse(false);
+        return (!servers.isEmpty() || !folder.isEmpty()) && !new AloneMode(environment).isOn();
     }
 
     @Override

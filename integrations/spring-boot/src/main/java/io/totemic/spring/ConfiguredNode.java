@@ -32,20 +32,19 @@ final class ConfiguredNode {
 
     static EmbeddedNode start(
             final TotemicProperties properties,
+            final AloneMode alone,
             final String applicationName,
             final List<NodeBuilderCustomizer> customizers) {
         final Optional<ManagementSettings> server = serverOf(properties.http(), properties.https());
-        if (properties.alone() && !properties.servers().isEmpty()) {
+        final boolean isAlone = alone.isOn();
+        if (isAlone && !alone.clusterProperties().isEmpty()) {
             NodeLoggers.get("totemic.MAIN")
-                    .warn("totemic.alone is set, so the servers are ignored: this instance shares no lock or map");
-        }
-        if (properties.alone()
-                && (!properties.peers().isEmpty() || properties.dns().name() != null)) {
-            NodeLoggers.get("totemic.MAIN")
-                    .warn("totemic.alone is set, so the peers are ignored: this instance shares no lock or map");
+                    .warn(
+                            "totemic.alone outranks {}: this instance shares no lock or map",
+                            String.join(", ", alone.clusterProperties()));
         }
         final Config config = PropertyConfig.of(properties);
-        final EmbeddedNode node = properties.alone()
+        final EmbeddedNode node = isAlone
                 ? EmbeddedNode.startAlone(config.withoutPath("totemic.cluster"))
                 : builderOf(properties, config, applicationName, customizers).start();
         try {

@@ -66,6 +66,16 @@ final class PropertyConfig {
         return ApplicationConfig.load(overrides);
     }
 
+    /** Whether {@link #ofApplication} has nodes, or says where they are found. */
+    static boolean applicationNamesCluster() {
+        final Config all = ofApplication()
+                .withFallback(ConfigFactory.defaultReferenceUnresolved())
+                .resolve();
+        return all.hasPath("totemic.cluster.nodelist")
+                || !all.getString("totemic.discovery.dns.name").isEmpty()
+                || !all.getString("totemic.corosync-conf").isEmpty();
+    }
+
     /** The node reports a key that it does not know. */
     private void addToCluster(final String key, final String value) {
         final String name = SettingNames.CLUSTER + key;

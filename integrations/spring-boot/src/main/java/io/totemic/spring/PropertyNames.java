@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -185,8 +184,7 @@ final class PropertyNames {
         }
         final boolean isOfClient = OF_CLIENT.matcher(letters).matches();
         // A test may set totemic.alone over the profile of a client.
-        final boolean isAlone =
-                Binder.get(environment).bind("totemic.alone", Boolean.class).orElse(false);
+        final boolean isAlone = new AloneMode(environment).isOn();
         if (!isOwn && (letters.equals("totemicprefix") || (isOfClient && isAlone))) {
             return Optional.empty();
         }

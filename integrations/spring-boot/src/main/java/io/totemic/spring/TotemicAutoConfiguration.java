@@ -128,6 +128,7 @@ public class TotemicAutoConfiguration {
                 final ObjectProvider<NodeBuilderCustomizer> customizers) {
             return ConfiguredNode.start(
                     properties,
+                    new AloneMode(environment),
                     environment.getProperty("spring.application.name", "application"),
                     customizers.orderedStream().toList());
         }

@@ -17,8 +17,8 @@ import org.springframework.boot.convert.DurationUnit;
  * The properties under {@code totemic}. One that is misspelled fails the start.
  *
  * @param enabled Whether to start a node or a client.
- * @param alone Whether to run a cluster of one with temporary state, for a laptop or a test. Ignores peers, servers
- *     and key.
+ * @param alone Whether to run a cluster of one with temporary state, for a laptop or a test. Counts only if its
+ *     source ranks above those that name a cluster, such as peers or servers.
  * @param name Name of the cluster; by default spring.application.name.
  * @param peers Host names or addresses of all nodes. Their order gives their ids, so it must stay.
  * @param self Which of the peers this node is. Needed unless exactly one has an address of this host.

@@ -282,8 +282,7 @@ final class DeclaredTest {
 
     @Test
     void shouldLogThreeLinesAndOneForEachMethod() {
-        final var context = applications.start(
-                "shop", "alone=true client-folder=elsewhere queues.mails.slots=4", Logged.class, Shop.class);
+        final var context = applications.start("shop", "alone=true queues.mails.slots=4", Logged.class, Shop.class);
         expectService(context, "");
 
         assertThat(Logged.stop())
