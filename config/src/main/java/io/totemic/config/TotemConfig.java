@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import io.totemic.annotation.InternalApi;
 import java.util.Map;
 import java.util.Objects;
 
@@ -72,6 +73,10 @@ public record TotemConfig(
         long configVersion,
         int silenceMs,
         boolean excludesSick) {
+
+    /** The {@code totemic.silence} of keepers, and of nodes of the builder, that set none. */
+    @InternalApi
+    public static final int USUAL_SILENCE_MS = 900;
 
     public TotemConfig {
         Objects.requireNonNull(clusterName, "clusterName");

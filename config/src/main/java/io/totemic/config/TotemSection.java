@@ -147,12 +147,21 @@ final class TotemSection {
         }
     }
 
+    /** A keeper has the silence of the applications beside it, unless its file asks for the timing of Corosync. */
+    private int silenceMs() {
+        final boolean isImplied = !totemic.isSet("silence")
+                && totemic.text("keep").equals("yes")
+                && totemic.text("exclude_sick").equals("yes")
+                && !totem.isSet("token");
+        return isImplied ? TotemConfig.USUAL_SILENCE_MS : totemic.integer("silence");
+    }
+
     private Optional<String> silenceObstacle() {
         if (nodeCount < 3) {
             return Optional.of("it takes three nodes for a majority to exclude one");
         }
         final long limitMs = Math.min(effectiveTokenMs(), consensusMs());
-        return totemic.integer("silence") > limitMs
+        return silenceMs() > limitMs
                 ? Optional.of("it is longer than the effective totem.token or totem.consensus (" + limitMs + " ms)")
                 : Optional.empty();
     }
@@ -246,7 +255,7 @@ final class TotemSection {
                 totem.isOn("cancel_token_hold_on_retransmit"),
                 link.integer("mcastport") + (link.isSet("mcastport") ? 0 : linkNumber),
                 new BigInteger(totem.text("config_version")).longValue(),
-                silenceObstacle().isEmpty() ? totemic.integer("silence") : 0,
+                silenceObstacle().isEmpty() ? silenceMs() : 0,
                 totemic.text("exclude_sick").equals("yes"));
     }
 }

@@ -17,8 +17,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class SilenceTest {
 
     private static ClusterConfig config(final int nodes, final int silenceMs) {
+        return config(nodes, "silence: " + silenceMs, "");
+    }
+
+    private static ClusterConfig config(final int nodes, final String totemic, final String totem) {
         return ClusterConfig.fromText(
-                "totemic {\nsilence: " + silenceMs + "\n}\ntotem {\nversion: 2\ncluster_name: a\n}\nnodelist {\n"
+                "totemic {\n" + totemic + "\n}\ntotem {\nversion: 2\ncluster_name: a\n" + totem + "\n}\n"
+                        + "quorum {\nprovider: corosync_votequorum\n}\nnodelist {\n"
                         + IntStream.rangeClosed(1, nodes)
                                 .mapToObj(id -> "node {\nnodeid: %d\nring0_addr: 127.0.0.%d\n}\n".formatted(id, id))
                                 .collect(Collectors.joining())
@@ -29,6 +34,23 @@ final class SilenceTest {
     void shouldBeOffUnlessItIsSet() {
         assertThat(TotemConfig.defaults(3).silenceMs()).isZero();
         assertThat(config(3, 900).totem().silenceMs()).isEqualTo(900);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, '', '', 900",
+        "2, '', '', 0",
+        "3, silence: 0, '', 0",
+        "3, silence: 2000, '', 2000",
+        "3, exclude_sick: no, '', 0",
+        "3, '', token: 10000, 0"
+    })
+    void shouldBeOnForAKeeperThatChoosesNoOtherTiming(
+            final int nodes, final String totemic, final String totem, final int expected) {
+        final ClusterConfig config = config(nodes, "keep: yes\n" + totemic, totem);
+
+        assertThat(config.totem().silenceMs()).isEqualTo(expected);
+        assertThat(config.notices()).isEmpty();
     }
 
     @Test
