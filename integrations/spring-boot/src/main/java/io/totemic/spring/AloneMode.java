@@ -52,29 +52,31 @@ final class AloneMode {
         ConfigurationPropertySources.get(environment).forEach(sources::add);
     }
 
-    /**
-     * Whether the application runs alone.
-     *
-     * @throws IllegalStateException if one source makes both choices
-     */
+    /** Whether the application runs alone. */
     boolean isOn() {
-        if (!Binder.get(environment).bind(ALONE, Boolean.class).orElse(false)) {
-            return false;
-        }
-        final int rank = find(ALONE, Bindable.of(Boolean.class)).orElseThrow().rank();
-        final List<Given> cluster = cluster();
-        if (cluster.stream().anyMatch(given -> given.rank() < rank)) {
-            return false;
-        }
-        final List<String> beside = cluster.stream()
-                .filter(given -> given.rank() == rank)
-                .map(Given::name)
-                .toList();
-        if (!beside.isEmpty()) {
-            throw new IllegalStateException(ALONE + "=true and " + String.join(", ", beside) + " are both set in "
-                    + nameOf(sources.get(rank)) + ": remove one of them, or move it to a profile");
-        }
-        return true;
+        return alone().filter(alone -> cluster().stream().allMatch(given -> given.rank() > alone.rank()))
+                .isPresent();
+    }
+
+    /** Throws {@code IllegalStateException} if the source that decides makes both choices. */
+    void check() {
+        alone().ifPresent(alone -> {
+            final List<Given> rivals = cluster().stream()
+                    .filter(given -> given.rank() <= alone.rank())
+                    .toList();
+            if (!rivals.isEmpty() && rivals.stream().allMatch(given -> given.rank() == alone.rank())) {
+                throw new IllegalStateException(
+                        ALONE + "=true and " + rivals.get(0).name() + " are both set in "
+                                + nameOf(sources.get(alone.rank())) + ": remove one of them, or move it to a profile");
+            }
+        });
+    }
+
+    /** Empty unless its value is true. */
+    private Optional<Given> alone() {
+        return Binder.get(environment).bind(ALONE, Boolean.class).orElse(false)
+                ? find(ALONE, Bindable.of(Boolean.class))
+                : Optional.empty();
     }
 
     /** The properties that name a cluster, whether they count or not. */

@@ -23,6 +23,7 @@ final class ClientMode implements Condition {
     static final class Off implements Condition {
         @Override
         public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata bean) {
+            new AloneMode(context.getEnvironment()).check();
             if (!HAS_NODE_JARS && !isOn(context.getEnvironment())) {
                 throw new IllegalStateException("set totemic.servers for a client, and leave out totemic.alone;"
                         + " a node needs the dependency io.totemic:totemic-spring-boot-starter");

@@ -31,7 +31,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /** An instance that was given a cluster never runs alone by accident. */
 final class AloneModeTest {
     private static final String ALONE = "totemic.alone: true\n";
-    private static final String PEERS = "totemic.peers: [a, b, c]\n";
+    private static final String PEERS = "totemic.peers: a,b,c\n";
 
     @TempDir
     private Path directory;
@@ -54,25 +54,27 @@ final class AloneModeTest {
     }
 
     private boolean isAlone(final String... arguments) {
-        return new AloneMode(environment(Map.of(), arguments)).isOn();
+        final AloneMode mode = new AloneMode(environment(Map.of(), arguments));
+        mode.check();
+        return mode.isOn();
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "peers: [a, b, c]",
+                "peers: a,b,c",
                 "dns.name: shop.svc",
-                "servers: [https://a:7627]",
+                "servers: https://a:7627",
                 "client-folder: clients",
                 "clientFolder: clients",
-                "cluster.nodelist.node: [{nodeid: 1, ring0_addr: a}]",
+                "cluster.nodelist.node[0].ring0_addr: a",
                 "settings.discovery.dns.name: shop.svc"
             })
     void shouldLetTheHigherSourceChoose(final String cluster) throws IOException {
-        write("application.yml", ALONE);
-        write("application-prod.yml", "totemic." + cluster);
-        write("application-test.yml", ALONE);
-        write("application-both.yml", ALONE + "totemic." + cluster);
+        write("application.properties", ALONE);
+        write("application-prod.properties", "totemic." + cluster);
+        write("application-test.properties", ALONE);
+        write("application-both.properties", ALONE + "totemic." + cluster);
 
         assertThat(isAlone()).isTrue();
         assertThat(isAlone("--spring.profiles.active=prod")).isFalse();
@@ -83,7 +85,7 @@ final class AloneModeTest {
         assertThat(isAlone("--spring.profiles.active=both", "--totemic.alone=false"))
                 .isFalse();
         assertThatThrownBy(() -> isAlone("--spring.profiles.active=both"))
-                .hasMessageContainingAll("totemic.alone=true and totemic.", "application-both.yml");
+                .hasMessageContainingAll("totemic.alone=true and totemic.", "application-both.properties");
     }
 
     @ParameterizedTest
@@ -97,7 +99,7 @@ final class AloneModeTest {
         "TOTEMIC_CLIENTFOLDER, true"
     })
     void shouldRankTheEnvironmentAboveFiles(final String variable, final boolean isClient) throws IOException {
-        write("application.yml", ALONE);
+        write("application.properties", ALONE);
         final StandardEnvironment environment = environment(Map.of(variable, "a"));
         assertThat(new AloneMode(environment).isOn()).isFalse();
         assertThat(ClientMode.isOn(environment)).isEqualTo(isClient);
@@ -110,29 +112,29 @@ final class AloneModeTest {
 
     @Test
     void shouldRankAnImportAndALaterDocumentAboveTheirFile() throws IOException {
-        write("cluster.yml", PEERS);
-        write("application.yml", ALONE + "spring.config.import: cluster.yml");
+        write("cluster.properties", PEERS);
+        write("application.properties", ALONE + "spring.config.import: cluster.properties");
         assertThat(isAlone()).isFalse();
 
-        write("application.yml", ALONE + "---\nspring.config.activate.on-profile: prod\n" + PEERS);
+        write("application.properties", ALONE + "#---\nspring.config.activate.on-profile: prod\n" + PEERS);
         assertThat(isAlone()).isTrue();
         assertThat(isAlone("--spring.profiles.active=prod")).isFalse();
     }
 
     @Test
     void shouldSeeNoClusterInAnEmptyValue() throws IOException {
-        write("application.yml", ALONE + "totemic.peers: ${SHOP_PEERS:}");
+        write("application.properties", ALONE + "totemic.peers: ${SHOP_PEERS:}");
         assertThat(isAlone()).isTrue();
-        assertThatThrownBy(new AloneMode(environment(Map.of("SHOP_PEERS", "a,b")))::isOn)
+        assertThatThrownBy(new AloneMode(environment(Map.of("SHOP_PEERS", "a,b")))::check)
                 .hasMessageContaining("totemic.peers");
 
-        write("application.yml", ALONE + PEERS);
+        write("application.properties", ALONE + PEERS);
         assertThat(isAlone("--totemic.peers=")).isTrue();
     }
 
     @Test
     void shouldRankAFileOfTheNodeWithTheSystemPropertyThatNamesIt() throws IOException {
-        write("application.yml", ALONE);
+        write("application.properties", ALONE);
         System.setProperty("config.file", directory.resolve("prod.conf").toString());
         try {
             write("prod.conf", "pekko.loglevel = INFO");
@@ -147,9 +149,12 @@ final class AloneModeTest {
 
     @Test
     void shouldStartTheNodeOfTheProfile() throws IOException {
-        write("application.yml", ALONE);
-        write("application-prod.yml", """
-                totemic: {peers: [127.0.0.2, 127.0.0.1], node-id: 2, unencrypted: true, udp-port: %d}
+        write("application.properties", ALONE);
+        write("application-prod.properties", """
+                totemic.peers: 127.0.0.2,127.0.0.1
+                totemic.node-id: 2
+                totemic.unencrypted: true
+                totemic.udp-port: %d
                 """.formatted(Loopback.freePorts(1).get(0)));
         final String[] arguments = {"--spring.config.location=" + directory + "/", "--spring.profiles.active=prod"};
         assertThatThrownBy(() -> application().run(arguments)).hasStackTraceContaining("totemic.state-directory");

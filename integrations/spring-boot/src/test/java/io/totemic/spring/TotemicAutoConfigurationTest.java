@@ -154,6 +154,8 @@ final class TotemicAutoConfigurationTest {
         "peers=127.0.0.1 key-file=a cluster.totem.crypto_cipher=none,crypto_cipher = none turns encryption off",
         "peers=127.0.0.1 unencrypted=true cluster.totem.keyfile=a,secauth = off turns encryption off",
         "peers=127.0.0.1 unencrypted=true node-id=2,must be 1..1",
+        "alone=true peers=a,are both set in commandLineArgs",
+        "alone=true servers=http://127.0.0.1:1,are both set in commandLineArgs",
         "alone=true pears=a,totemic.pears",
         "alone=true settings.replica.a=1,totemic.settings.replica.a",
         "alone=true http.token-file=a,totemic.http.address"
