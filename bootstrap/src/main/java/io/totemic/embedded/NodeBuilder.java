@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.annotation.InternalApi;
+import io.totemic.config.TotemConfig;
 import io.totemic.log.NodeLoggers;
 import io.totemic.node.HostName;
 import io.totemic.node.Libraries;
@@ -50,7 +51,6 @@ public final class NodeBuilder {
     private static final String NODES = "totemic.cluster.nodelist.node";
     private static final String DNS = "totemic.discovery.dns.name";
     private static final String SILENCE = "totemic.cluster.totemic.silence";
-    private static final int SILENCE_MS = 900;
     private static final int KEY_BYTES = 128;
     private static final Set<String> OFF = Set.of("no", "off", "false", "0");
 
@@ -77,8 +77,9 @@ public final class NodeBuilder {
     }
 
     /**
-     * Host names or addresses of all nodes, this one included. Their order gives their ids, so it must stay. Nodes that
-     * share a host need ports of their own, as in {@code 127.0.0.1:5401} and {@code 127.0.0.1:5402}.
+     * Host names or addresses of all nodes, this one included. Their order gives their ids, and a node that has had
+     * another id does not start. Nodes that share a host need ports of their own, as in {@code 127.0.0.1:5401} and
+     * {@code 127.0.0.1:5402}.
      */
     public NodeBuilder peers(final String... addresses) {
         Arrays.stream(addresses).forEach(address -> peer(peers.isEmpty() ? 1 : peers.lastKey() + 1, address));
@@ -259,7 +260,7 @@ public final class NodeBuilder {
         }
         // Fewer than three nodes cannot exclude one.
         final Map<String, Integer> defaults =
-                peers.isEmpty() || peers.size() >= 3 ? Map.of(SILENCE, SILENCE_MS) : Map.of();
+                peers.isEmpty() || peers.size() >= 3 ? Map.of(SILENCE, TotemConfig.USUAL_SILENCE_MS) : Map.of();
         final Config config = ConfigFactory.parseMap(values, "a call of the builder")
                 .withFallback(further)
                 .withFallback(application)
@@ -277,21 +278,28 @@ public final class NodeBuilder {
             throw new IllegalStateException("call keyFile(...) or key(...), or unencrypted() for a test");
         }
         if (!isForTests) {
-            warnOfReplaced(further.withFallback(application).withFallback(ConfigFactory.parseMap(values)));
+            final Config others = further.withFallback(application).withFallback(ConfigFactory.parseMap(values));
+            final Config given = others.isResolved()
+                    ? others
+                    : others.withFallback(reference()).resolve();
+            if (!peers.isEmpty()) {
+                PeerChecks.refuseOtherNodelist(peers, given.getValue(NODES));
+            }
+            warnOfReplaced(given);
             // A test may run unencrypted on top of the application's own configuration, with its key.
             refuseUnusedKey(config);
         }
         if (!isForTests && springsApplication == null) {
             ApplicationConfig.refuseIgnoredSettings(config);
         }
+        if (!isForTests && !peers.isEmpty()) {
+            PeerChecks.refuseOtherId(config);
+        }
         return config;
     }
 
     /** Names only the key, since the value may be a secret. */
-    private void warnOfReplaced(final Config others) {
-        final Config given =
-                others.isResolved() ? others : others.withFallback(reference()).resolve();
-
+    private void warnOfReplaced(final Config given) {
         values.forEach((path, value) -> {
             if (given.hasPath(path)
                     && !given.getAnyRef(path)
