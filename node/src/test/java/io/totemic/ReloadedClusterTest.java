@@ -129,6 +129,14 @@ class ReloadedClusterTest {
                     () -> get(NodeServices.of(member).settings()).membership().tokenNs() == 2_650_000_000L);
         }
 
+        // What is left out stays as it is in force, and not as the node was started.
+        assertThat(reload(3, "totemic.cluster.totem.token_coefficient = 100")).isInstanceOf(ReloadResult.Made.class);
+        awaitUntil(
+                () -> get(NodeServices.of(totemic(1)).settings()).membership().tokenNs() == 2_100_000_000L);
+        awaitUntil(() -> reload(1, "totemic.cluster.totem.token_coefficient = null") instanceof ReloadResult.Made);
+        awaitUntil(
+                () -> get(NodeServices.of(totemic(2)).settings()).membership().tokenNs() == 2_650_000_000L);
+
         assertThat(refusals(cluster(2, 2000)))
                 .contains("node 1: nodes 3 are members of the ring: stop them before you remove them");
     }

@@ -43,6 +43,7 @@ final class RunningSettings implements ConfigurationFile {
 
     private final NodeFacade node;
     private final Executor blocking;
+    private final Config own;
     private ClusterConfig running;
     private Config shared;
     private boolean isAgreed;
@@ -51,13 +52,15 @@ final class RunningSettings implements ConfigurationFile {
      * For a node that starts.
      *
      * @param running its settings
-     * @param shared the sections that they come from; empty if they are not known
+     * @param sections the sections that they come from; empty if they are not known
      * @param blocking parses what was proposed
      */
-    RunningSettings(final NodeFacade node, final ClusterConfig running, final Config shared, final Executor blocking) {
+    RunningSettings(
+            final NodeFacade node, final ClusterConfig running, final Config sections, final Executor blocking) {
         this.node = node;
         this.running = running;
-        this.shared = SharedSections.of(shared);
+        this.shared = SharedSections.of(sections);
+        own = SharedSections.ownOf(sections);
         this.blocking = blocking;
     }
 
@@ -115,8 +118,12 @@ final class RunningSettings implements ConfigurationFile {
     }
 
     private Config sectionsOf(final Config system) {
-        final Config totemic = system.withFallback(ConfigFactory.defaultReference(Totemic.class.getClassLoader()))
+        final Config reference = ConfigFactory.defaultReference(Totemic.class.getClassLoader());
+        // Resolved first, or a list that is written with += would be appended to the one in force.
+        final Config totemic = system.withFallback(reference.withoutPath(CLUSTER))
                 .resolve()
+                .withFallback(shared().withFallback(own).atPath(CLUSTER))
+                .withFallback(reference)
                 .getConfig("totemic");
         if (!totemic.getString("corosync-conf").isEmpty()) {
             throw new com.typesafe.config.ConfigException.BadValue(
@@ -124,7 +131,7 @@ final class RunningSettings implements ConfigurationFile {
                     "totemic.corosync-conf",
                     "is set, but only settings under " + CLUSTER + " can be reloaded");
         }
-        return SharedSections.withNodesOf(totemic.getConfig("cluster"), shared());
+        return SharedSections.withoutNulls(totemic.getConfig("cluster"));
     }
 
     /** What differs from the settings in force, and cannot change while the node runs. */

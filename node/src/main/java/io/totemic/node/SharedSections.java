@@ -9,9 +9,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.ConfigValue;
 import io.totemic.CorosyncText;
 import io.totemic.config.ConfigEdition;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The part of {@code totemic.cluster} that is the same on all nodes, and that one node proposes to the others: nodes,
@@ -51,11 +53,25 @@ final class SharedSections {
         return shared;
     }
 
-    /** These sections with the nodes of {@code others} if they list none. */
-    static Config withNodesOf(final Config sections, final Config others) {
-        return sections.hasPath(NODES) || !others.hasPath(NODES)
-                ? sections
-                : sections.withValue(NODES, others.getValue(NODES));
+    /** The rest of these sections. */
+    static Config ownOf(final Config sections) {
+        Config own = sections;
+        for (final String path : SHARED) {
+            own = own.withoutPath(path);
+        }
+        for (final String path : OWN) {
+            own = own.withFallback(sections.withOnlyPath(path));
+        }
+        return own;
+    }
+
+    /** These sections without the keys that are set to null, which so get their defaults. */
+    static Config withoutNulls(final Config sections) {
+        Config rest = ConfigFactory.empty();
+        for (final Map.Entry<String, ConfigValue> entry : sections.entrySet()) {
+            rest = rest.withValue(entry.getKey(), entry.getValue());
+        }
+        return rest;
     }
 
     /** What is sent. */
