@@ -328,7 +328,7 @@
                 <entry><name>/etc/corosync/uidgid.d</name><directory>true</directory></entry>
                 <entry><name>/var/cache/totemic</name><directory>true</directory></entry>
                 <entry><name>/var/lib/corosync</name><directory>true</directory></entry>
-                <entry><name>/var/lib/totemic</name><directory>true</directory></entry>
+                <entry><name>/var/lib/totemic</name><directory>true</directory><mode>0700</mode></entry>
                 <entry><name>/var/log/cluster</name><directory>true</directory></entry>
                 <entry>
                   <name>/usr/share/totemic/lib</name>
