@@ -78,6 +78,11 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                         diagnosis.warning("file", notice.toString(), remedy);
                     }
                 }));
+        parsed.notices().stream()
+                .filter(notice ->
+                        notice.key().equals("quorum.provider") && notice.text().startsWith("is not set"))
+                .forEach(notice -> diagnosis.obstacle(
+                        "file", notice.toString(), "add quorum { provider: corosync_votequorum } on all hosts"));
         parsed.config()
                 .ifPresent(config -> examine(config, nodeId, FamilyExamination.of(diagnosis, WrittenKeys.of(text))));
         parsed.config().flatMap(config -> ResourcesConfig.of(text).device()).ifPresent(this::examineWatchdog);

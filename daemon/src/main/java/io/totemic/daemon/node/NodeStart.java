@@ -169,7 +169,6 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             throws StartFailure, InterruptedException {
         final ClusterConfig config = edition.config();
         announce(config, self);
-        warnOfSelfFencing(config);
         final boolean isLocked = service != null && ServiceProcess.begin(service);
         HangupSignal.watch(NodeLogging::reopen);
         final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
@@ -181,10 +180,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         }
         signal.standBy();
         final ReloadableFile file = new ReloadableFile(configFile, edition);
-        file.afterReload(next -> {
-            watchdog.configure(ResourcesConfig.of(next.text()));
-            warnOfSelfFencing(next.config());
-        });
+        file.afterReload(next -> watchdog.configure(ResourcesConfig.of(next.text())));
         final CompletableFuture<String> unserved = new CompletableFuture<>();
         final CompletableFuture<Void> equipped = new CompletableFuture<>();
         try {
@@ -240,12 +236,6 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                         "STATE_DIRECTORY={} has no effect, because system.state_dir is {}", given, configured));
         if (traceFile != null) {
             trust(traceFile, ExitStatus.LOGGING);
-        }
-    }
-
-    private void warnOfSelfFencing(final ClusterConfig config) {
-        if (service != null) {
-            SelfFencing.warning(Path.of("/"), config.totem()).ifPresent(MAIN::warn);
         }
     }
 

@@ -100,6 +100,18 @@ final class DoctorCommandTest {
         assertThat(said.toString()).containsPattern("WARNING +watchdog .*device does not exist");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 1", "provider: none, 0", "provider: corosync_votequorum, 0"})
+    void shouldFailSeveralNodesWithoutAQuorumProvider(final String line, final int status) throws IOException {
+        final Path file = config("secauth: off", LoneNode.freeUdpPort());
+        final String second = "nodelist {\nnode {\nnodeid: 2\nring0_addr: 127.0.0.2\n}";
+        Files.writeString(file, Files.readString(file).replace("nodelist {", second) + "quorum {\n" + line + "\n}\n");
+
+        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(1L);
+
+        assertThat(diagnosis.conclude()).as("%s", said).isEqualTo(status);
+    }
+
     @Test
     void shouldNameTheLineOfAMistake() throws IOException {
         new NodeExamination(diagnosis, config("token: soon", 5405), new HostProcesses(root)).examine(null);
