@@ -59,6 +59,7 @@ final class ConfiguredNode {
     private static Optional<ManagementSettings> serverOf(
             final TotemicProperties.Http http, final TotemicProperties.Https https) {
         final Optional<HttpsSettings> tls = tlsOf(https);
+        require(!http.writable() || http.tokenFile() != null, "totemic.http.writable needs totemic.http.token-file");
         if (http.address() == null) {
             require(http.tokenFile() == null, "totemic.http.token-file needs totemic.http.address");
             require(http.clientTokenFile() == null, "totemic.http.client-token-file needs totemic.http.address");
@@ -68,7 +69,7 @@ final class ConfiguredNode {
         final Optional<Path> ofOperators = Optional.ofNullable(http.tokenFile()).map(Path::of);
         final Optional<Path> ofClients =
                 Optional.ofNullable(http.clientTokenFile()).map(Path::of);
-        final AccessSettings access = new AccessSettings(tls, ofOperators, ofOperators.isPresent(), ofClients);
+        final AccessSettings access = new AccessSettings(tls, ofOperators, http.writable(), ofClients);
         access.check();
         return Optional.of(ManagementSettings.parse(http.address()).withAccess(access));
     }

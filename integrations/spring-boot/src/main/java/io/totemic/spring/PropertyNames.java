@@ -59,6 +59,7 @@ final class PropertyNames {
                             "http.address",
                             "http.token-file",
                             "http.client-token-file",
+                            "http.writable",
                             "https.address",
                             "https.certificate",
                             "https.key",

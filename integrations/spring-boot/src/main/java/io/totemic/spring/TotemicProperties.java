@@ -362,12 +362,18 @@ public record TotemicProperties(
      * The server for operators.
      *
      * @param address HOST:PORT of the page and the routes for operators, such as 127.0.0.1:7626; off by default.
-     * @param tokenFile File with the token that entries, backups and recovery need.
+     * @param tokenFile File with the token of operators, which locks, entries and backups need.
      * @param clientTokenFile File with the tokens that admit clients to this node, one on each line.
+     * @param writable Whether operators may also change something, as by a recovery or the retry of a job.
      */
-    public record Http(String address, String tokenFile, String clientTokenFile) {
+    public record Http(String address, String tokenFile, String clientTokenFile, boolean writable) {
         @ConstructorBinding
         public Http {}
+
+        /** Allows no changes. */
+        public Http(final String address, final String tokenFile, final String clientTokenFile) {
+            this(address, tokenFile, clientTokenFile, false);
+        }
 
         /** Admits no clients. */
         public Http(final String address, final String tokenFile) {

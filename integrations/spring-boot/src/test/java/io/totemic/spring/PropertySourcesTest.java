@@ -83,7 +83,7 @@ final class PropertySourcesTest {
                         true,
                         1,
                         "1",
-                        new TotemicProperties.Http("1", "1", "1"),
+                        new TotemicProperties.Http("1", "1", "1", true),
                         Map.of(),
                         Map.of(),
                         new TotemicProperties.Https("1", "1", "1"),

@@ -158,6 +158,7 @@ final class TotemicAutoConfigurationTest {
         "alone=true servers=http://127.0.0.1:1,are both set in commandLineArgs",
         "alone=true pears=a,totemic.pears",
         "alone=true settings.replica.a=1,totemic.settings.replica.a",
+        "alone=true http.writable=true,totemic.http.token-file",
         "alone=true http.token-file=a,totemic.http.address"
     })
     void shouldNameTheWrongProperty(final String properties, final String message) {
