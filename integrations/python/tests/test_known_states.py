@@ -56,3 +56,9 @@ class KnownStatesTest(KeeperTest):
             billing.map("billing/" + self.name).put("tea", 5)
         with totemic.Client(prefix="billing/") as billing:
             self.assertEqual(billing.map(self.name).get("tea"), 5)
+
+    def test_a_fence_under_the_bare_name_stays_in_use(self) -> None:
+        stock = self.other.map("billing/" + self.name)
+        stock._write("write", {"changes": [], "fence": {"name": self.name, "token": "7" + "0" * 31}})
+        with totemic.Client(prefix="billing/") as billing, billing.lock(self.name) as lock:
+            self.assertRaisesRegex(totemic.LockLostError, "later holder", billing.map(self.name).guard, lock)

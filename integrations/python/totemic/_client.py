@@ -222,6 +222,12 @@ class Client:
             return name
         return name.removeprefix("../") if name.startswith("../") else self._prefix + name
 
+    def _bare_name_of(self, name: str) -> str:
+        """How the application writes this name of the cluster; empty if the client has no prefix."""
+        if not self._prefix:
+            return ""
+        return name.removeprefix(self._prefix) if name.startswith(self._prefix) else "../" + name
+
     def _acquire(self, wish: Json, timeout: float | None) -> Lock:
         give_up = math.inf if timeout is None else now() + timeout
         while True:

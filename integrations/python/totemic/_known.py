@@ -72,7 +72,7 @@ class KnownStates:
         explanation = (
             f"this client has used {state.replace('/', ' ', 1)}, but its servers have become another cluster, which"
             " lacks it. It is not created again, because it would be empty. Restore a backup that has it. To begin"
-            " empty, restart the application, or call destroy() and get a new object from the client"
+            " empty, restart the application"
         )
         return {**answer, "code": LACKING, "explanation": explanation}
 

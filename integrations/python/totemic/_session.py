@@ -91,6 +91,8 @@ class Place:
     def post(self, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
         if name == "consume" and self.version < RETRY_TIME_VERSION:
             fields = untimed(fields)
+        if "fence" in fields and self.version < BARE_NAMES_VERSION:
+            fields = {**fields, "fence": {key: each for key, each in fields["fence"].items() if key != "bareName"}}
         return self.server.post(self.node, name, fields, wait + OVERDUE)
 
 

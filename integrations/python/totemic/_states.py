@@ -90,6 +90,9 @@ class State:
     def _write(self, name: str, fields: Json) -> Json:
         client = self._client
         self._attachment.check_process()
+        if "fence" in fields and (bare_name := client._bare_name_of(fields["fence"]["name"])):
+            # Java of release 0.6 may have stored the fence of this lock under that name.
+            fields = {**fields, "fence": {**fields["fence"], "bareName": bare_name}}
         write = Write(self, self._deadline())
         try:
             # No release may come between the look at the locks and the note of the write.
