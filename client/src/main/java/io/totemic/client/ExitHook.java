@@ -13,8 +13,6 @@ import java.util.function.BooleanSupplier;
 /**
  * Spares others the wait for the session of a client that is not closed when its JVM exits. The JVM runs all hooks at
  * once, so this one does not close the client: it ends the session, and the calls of other hooks go on in a new one.
- *
- * <p>Source: {@code docs/decisions/0174-no-empty-state-in-place-of-data.md}.
  */
 final class ExitHook {
     private static final Duration UNLOCKED_WITHIN = Duration.ofSeconds(1);

@@ -110,6 +110,6 @@ final class KnownStates {
                 LACKING,
                 "this client has used " + named.state() + ", but its servers have become another cluster, which lacks"
                         + " it. It is not created again, because it would be empty. Restore a backup that has it. To"
-                        + " begin empty, restart the application, or call destroy() and open it again");
+                        + " begin empty, restart the application");
     }
 }

@@ -96,7 +96,7 @@ public final class LockCommand implements Callable<Integer> {
                     + " the job. Implies -n, unless -w is given.")
     private Duration atLeast;
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "The key of the lock, as Java programs name it.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The key of the lock, with its prefix if it has one.")
     private String name;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments.")
