@@ -67,6 +67,7 @@ public final class LeaseTerm {
     private volatile long promisedNs = Long.MAX_VALUE;
     private volatile LeaseValue value = LeaseValue.NONE;
     private volatile List<MemberStart> members = List.of();
+    private volatile long absentInformedNs = PAST_NS;
 
     /**
      * A lease that is not held.
@@ -123,6 +124,15 @@ public final class LeaseTerm {
     /** Replaces the members. Only the lease protocol calls this. */
     public void publishMembers(final List<MemberStart> oldestFirst) {
         members = List.copyOf(oldestFirst);
+    }
+
+    long absentInformedNs() {
+        return absentInformedNs;
+    }
+
+    /** Sets when all excluded nodes have reported that they have no quorum. Only the lease protocol calls this. */
+    public void publishAbsentInformed(final long atNs) {
+        absentInformedNs = atNs;
     }
 
     /** Sets the lease protocol, which learns the timeouts at once. */

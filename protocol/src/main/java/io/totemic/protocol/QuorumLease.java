@@ -93,6 +93,13 @@ public final class QuorumLease {
         return term.value().basis().takeover();
     }
 
+    /** Whether a node that was excluded after {@code totemic.silence} may not have reported its loss of quorum yet. */
+    @InternalApi
+    public boolean mayAbsentNodeReportQuorum() {
+        final long informedNs = term.absentInformedNs();
+        return informedNs != LeaseTerm.PAST_NS && term.nowNs() < informedNs;
+    }
+
     /** What the last primary ring has said about the leases of clients. */
     @InternalApi
     public LeaseTerm.ForClients forClients() {

@@ -11,6 +11,7 @@ import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.memory.ClientBudget;
 import io.totemic.protocol.group.Payload;
 import java.util.ArrayDeque;
+import java.util.function.BooleanSupplier;
 
 /**
  * The messages between this node and one client. For each event, the client also receives one byte on its socket, which
@@ -53,6 +54,7 @@ final class ClientChannel {
     private final UnreadEvents unread;
     private final ClientBudget.Account handles;
     private final ArrayDeque<Event> waiting = new ArrayDeque<>();
+    private BooleanSupplier isHeld = () -> false;
     private int owedSignals;
     private long receivedEvents;
     private long waitingBytes;
@@ -129,6 +131,16 @@ final class ClientChannel {
         isBroken |= !ring.write(bytes, bytes.length, null, 0, 0) || !ring.post();
     }
 
+    /** Lets all events wait while this condition holds, as if the client had no room for them. */
+    void holdEventsWhile(final BooleanSupplier condition) {
+        isHeld = condition;
+    }
+
+    /** Whether events wait although the client may have room for them. */
+    boolean areEventsHeld() {
+        return isHeld.getAsBoolean();
+    }
+
     /** Sends an event. */
     void tell(final ClientMessage event) {
         tell(event, null, 0, 0);
@@ -170,7 +182,7 @@ final class ClientChannel {
     }
 
     private boolean write(final byte[] head, final Payload tail, final int from, final int count) {
-        if (!rings.events().ring().write(head, head.length, tail, from, count)) {
+        if (areEventsHeld() || !rings.events().ring().write(head, head.length, tail, from, count)) {
             return false;
         }
         owedSignals++;

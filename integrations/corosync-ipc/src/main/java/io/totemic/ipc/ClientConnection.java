@@ -195,6 +195,10 @@ abstract class ClientConnection extends AbstractBehavior<ClientConnection.Comman
             flushDelayMs = 1;
             lastReadNs = System.nanoTime();
             holdingBackSinceNs = lastReadNs;
+        } else if (channel.areEventsHeld()) {
+            // The client has nothing to read.
+            lastReadNs = System.nanoTime();
+            holdingBackSinceNs = lastReadNs;
         } else if (!isHoldingBack()) {
             holdingBackSinceNs = System.nanoTime();
         } else if (System.nanoTime() - holdingBackSinceNs > patienceNs() && channel.waitingEvents() > 0) {

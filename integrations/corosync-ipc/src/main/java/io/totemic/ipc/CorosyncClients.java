@@ -13,6 +13,7 @@ import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.Users;
+import io.totemic.protocol.QuorumLease;
 import io.totemic.spi.NodeServices;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -127,18 +128,22 @@ public final class CorosyncClients {
             services.add(new Service(
                     "cfg", prefix + "cfg", (actor, channel) -> new CfgConnection(actor, channel, surroundings)));
             final Set<CpgConnection.ProcessInGroup> members = new HashSet<>();
+            // A client tracks quorum only once the node has started, so the lease is there when this is asked.
+            final CompletableFuture<QuorumLease> lease = node.quorum().lease().toCompletableFuture();
+            final HeldNews held =
+                    new HeldNews(() -> lease.isDone() && lease.join().mayAbsentNodeReportQuorum());
             services.add(new Service(
                     "cpg",
                     prefix + "cpg",
-                    (actor, channel) -> new CpgConnection(actor, channel, node, configuration, members)));
+                    (actor, channel) -> new CpgConnection(actor, channel, node, configuration, members, held)));
             services.add(new Service(
-                    "quorum", prefix + "quorum", (actor, channel) -> new QuorumConnection(actor, channel, node)));
+                    "quorum", prefix + "quorum", (actor, channel) -> new QuorumConnection(actor, channel, node, held)));
             if (!configuration.cluster().quorum().provider().isEmpty()) {
                 context.spawn(WaitForAllKey.create(node, cmap), "wait-for-all-key", here);
                 services.add(new Service(
                         "votequorum",
                         prefix + "votequorum",
-                        (actor, channel) -> new VotequorumConnection(actor, channel, node)));
+                        (actor, channel) -> new VotequorumConnection(actor, channel, node, held)));
             }
             context.spawn(
                     RuntimeKeysActor.create(

@@ -112,8 +112,10 @@ final class CpgConnection extends ClientConnection implements CpgSends.Sender {
             final ClientChannel channel,
             final TotemicNode node,
             final ServedConfiguration configuration,
-            final Set<ProcessInGroup> members) {
+            final Set<ProcessInGroup> members,
+            final HeldNews held) {
         super(context, channel);
+        channel.holdEventsWhile(held::isHeld);
         this.node = node;
         this.configuration = configuration;
         this.members = members;

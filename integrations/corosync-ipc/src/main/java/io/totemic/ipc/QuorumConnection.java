@@ -24,11 +24,18 @@ final class QuorumConnection extends ClientConnection {
     private record Verdict(VoteQuorum.VerdictChanged changed) implements News {}
 
     private final QuorumNews news;
+    private final HeldNews held;
     private boolean isSecondModel;
     private boolean isTracking;
 
-    QuorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
+    QuorumConnection(
+            final ActorContext<Command> context,
+            final ClientChannel channel,
+            final TotemicNode node,
+            final HeldNews held) {
         super(context, channel);
+        this.held = held;
+        channel.holdEventsWhile(held::isHeld);
         news = new QuorumNews(NodeServices.of(node).journal().joins()::on);
         node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
     }
@@ -77,6 +84,16 @@ final class QuorumConnection extends ClientConnection {
                 }
             }
         }
+    }
+
+    @Override
+    void onServed() {
+        held.onTracking(channel(), isTracking);
+    }
+
+    @Override
+    void onClosed() {
+        held.onTracking(channel(), false);
     }
 
     private ClientError track(final int flags) {

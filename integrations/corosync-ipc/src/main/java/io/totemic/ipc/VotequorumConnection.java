@@ -33,12 +33,21 @@ final class VotequorumConnection extends ClientConnection {
     private final TotemicNode node;
     private final VoteChanges changes;
     private final QuorumNews news = new QuorumNews();
+    private final HeldNews held;
     private VoteQuorum.RingBegun ring;
+    private boolean isDevice;
     private boolean isTracking;
     private long context;
 
-    VotequorumConnection(final ActorContext<Command> context, final ClientChannel channel, final TotemicNode node) {
+    VotequorumConnection(
+            final ActorContext<Command> context,
+            final ClientChannel channel,
+            final TotemicNode node,
+            final HeldNews held) {
         super(context, channel);
+        this.held = held;
+        // The quorum decision waits for a device, so that must hear of each ring at once.
+        channel.holdEventsWhile(() -> !isDevice && held.isHeld());
         this.node = node;
         changes = new VoteChanges(node);
         NodeServices.of(node)
@@ -65,6 +74,7 @@ final class VotequorumConnection extends ClientConnection {
                     return serve();
                 })
                 .onMessage(DeviceAnswered.class, message -> {
+                    isDevice = true;
                     respond(VotequorumMessages.done(DeviceCalls.errorOf(message.answer)));
                     return serve();
                 })
@@ -138,6 +148,16 @@ final class VotequorumConnection extends ClientConnection {
                                 NodeServices.of(node)::tellQuorum,
                                 () -> respond(VotequorumMessages.done(ClientError.MESSAGE_ERROR)));
         }
+    }
+
+    @Override
+    void onServed() {
+        held.onTracking(channel(), isTracking && !isDevice);
+    }
+
+    @Override
+    void onClosed() {
+        held.onTracking(channel(), false);
     }
 
     private void change(final CompletionStage<ClientError> change) {

@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.totemic.ByteGroup;
+import io.totemic.Quorum;
 import io.totemic.Totemic;
+import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.core.CmapMessages;
@@ -19,6 +21,7 @@ import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.LocalClient;
+import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
@@ -26,6 +29,7 @@ import io.totemic.waits.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Proxy;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -42,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -161,6 +166,58 @@ class CorosyncClientsTest {
             assertThat(event.getInt(24)).as("quorate").isEqualTo(1);
             assertThat(event.getInt(40)).as("members").isEqualTo(1);
         }
+    }
+
+    @Test
+    void shouldHoldEventsBesideATrackerOfQuorumWhileAnAbsentNodeMayReportQuorum() throws Exception {
+        final LeaseTerm term = new LeaseTerm(System::nanoTime);
+        final Quorum quorum =
+                answering(Quorum.class, totemic.quorum(), "lease", CompletableFuture.completedFuture(term.lease()));
+        final ActorSystem<Void> second = ActorSystem.create(Behaviors.empty(), "held", ConfigFactory.load());
+        CorosyncClients.serve(
+                        second,
+                        answering(TotemicNode.class, totemic, "quorum", quorum),
+                        configuration,
+                        NodeControl.NONE,
+                        PREFIX + "held-")
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS);
+        try (LocalClient member = connect("held-cpg");
+                LocalClient tracker = connect("held-quorum")) {
+            term.publishAbsentInformed(System.nanoTime() + TimeUnit.HOURS.toNanos(1));
+            member.call(join("held"));
+            assertThat(member.event()).as("without a tracker").isNotNull();
+
+            term.publishAbsentInformed(LeaseTerm.PAST_NS);
+            final UnsafeBuffer track = LocalClient.request(QuorumMessages.TRACK, 24);
+            track.putInt(16, QuorumMessages.CHANGES);
+            tracker.call(track.byteArray());
+            tracker.event();
+            final long informedNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
+            term.publishAbsentInformed(informedNs);
+            member.send(message("late"));
+            member.event();
+            assertThat(System.nanoTime()).isGreaterThanOrEqualTo(informedNs);
+
+            final long laterNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300);
+            term.publishAbsentInformed(laterNs);
+            track.putInt(16, QuorumMessages.CURRENT);
+            tracker.call(track.byteArray());
+            tracker.event();
+            assertThat(System.nanoTime()).isGreaterThanOrEqualTo(laterNs);
+        } finally {
+            second.terminate();
+            second.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
+        }
+    }
+
+    /** The same object, but for the answer of one method. */
+    private static <T> T answering(final Class<T> type, final T real, final String method, final Object answer) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, called, arguments) ->
+                        called.getName().equals(method) ? answer : called.invoke(real, arguments)));
     }
 
     @Test

@@ -163,6 +163,7 @@ public final class LeaseKeeper {
     public SortedMap<NodeId, byte[]> onSynchronised(final SortedMap<NodeId, byte[]> contributions) {
         final SortedMap<NodeId, byte[]> votes = lease.onSynchronised(contributions, time.nowNs());
         publish();
+        term.publishAbsentInformed(lease.absentInformedNs());
         term.publishMembers(term.members().stream()
                 .sorted(Comparator.comparing((MemberStart member) -> lease.seniorityOf(member.node()))
                         .thenComparing(MemberStart::node))

@@ -93,6 +93,7 @@ public final class Lease {
     private final Tokens tokens = new Tokens();
     private final EarlierLeases earlier = new EarlierLeases();
     private final RingContinuity continuity = new RingContinuity();
+    private final CutOffNodes cutOff = new CutOffNodes();
 
     /** The timers in force, and those that take their place once the longest promise is on disk. */
     private LeaseSettings settings;
@@ -157,6 +158,11 @@ public final class Lease {
     /** When the lease ends unless it is renewed. */
     public long untilNs() {
         return Math.max(tokens.untilNs(), echoesUntilNs);
+    }
+
+    /** When all nodes that were excluded after {@code totemic.silence} have reported that they have no quorum. */
+    public long absentInformedNs() {
+        return cutOff.informedNs();
     }
 
     /** The timers have changed. */
@@ -242,6 +248,10 @@ public final class Lease {
             said.replaceAll((member, bytes) -> Terms.votesOf(bytes));
         }
         earlier.onSynchronised(terms, nowNs);
+        if (isWatching() && primary != null) {
+            cutOff.onLost(promises.stillRunning(primary.members().minus(installed.members()), lifeOf), settings, nowNs);
+        }
+        cutOff.onRing(installed.members(), hasInstalledMajority);
         synchronised = installed.ringId();
         phase = hasRingEnded() ? phase : Phase.SYNCHRONISED;
         terms.forEach((member, each) -> promises.onNotice(member, each.noticeNs()));

@@ -168,6 +168,13 @@ final class Promises {
         }
     }
 
+    /** Those of these nodes whose processes are not known to have ended. */
+    NodeSet stillRunning(final NodeSet nodes, final ToLongFunction<NodeId> lifeOf) {
+        return NodeSet.copyOf(nodes.asList().stream()
+                .filter(node -> !endedLives.contains(lifeOf.applyAsLong(node)))
+                .toList());
+    }
+
     /** The processes that ended last, for members that have missed a last will. */
     List<Long> endedLives() {
         return List.copyOf(endedLives);
