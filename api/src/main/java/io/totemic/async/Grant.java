@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -67,6 +69,35 @@ public final class Grant<T> extends Reply<T> {
     @Override
     public T get() throws InterruptedException, ExecutionException {
         use();
+        try {
+            return super.get();
+        } catch (final InterruptedException interrupt) {
+            return withdrawnBy(interrupt);
+        }
+    }
+
+    @Override
+    public T get(final long timeout, final TimeUnit unit)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        use();
+        try {
+            return super.get(timeout, unit);
+        } catch (final InterruptedException interrupt) {
+            return withdrawnBy(interrupt);
+        } catch (final TimeoutException late) {
+            return withdrawnBy(late);
+        }
+    }
+
+    /** A wait has ended early. Gives this stage up unless it has another use, or returns what has arrived meanwhile. */
+    private <X extends Exception> T withdrawnBy(final X end) throws X, InterruptedException, ExecutionException {
+        if (uses.decrementAndGet() > 0 || cancel(false)) {
+            throw end;
+        }
+        use();
+        if (end instanceof InterruptedException) {
+            Thread.currentThread().interrupt();
+        }
         return super.get();
     }
 

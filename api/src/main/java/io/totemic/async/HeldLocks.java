@@ -5,12 +5,14 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.log.NodeLoggers;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.slf4j.Logger;
 
 /**
  * The locks, offices and roles that a node or a client holds, and the writes that are open under them. Work passes from
@@ -19,6 +21,8 @@ import java.util.TreeMap;
  */
 @InternalApi
 public final class HeldLocks {
+
+    private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     /** A lock that belongs to a thread. */
     public interface OfThread extends LockScope.Holding {
@@ -29,6 +33,9 @@ public final class HeldLocks {
     public final class Term {
         private final long firstGroup;
         private volatile boolean belongsToThread;
+
+        /** The thread that believes that it holds the lock; null if there is none, or its end has been logged. */
+        private volatile Thread owner;
 
         private Term(final long firstGroup) {
             this.firstGroup = firstGroup;
@@ -50,6 +57,7 @@ public final class HeldLocks {
         /** The current thread owns the lock, and believes that it holds it. */
         public void addToThread(final OfThread lock) {
             belongsToThread = true;
+            owner = Thread.currentThread();
             if (ofThread.get() == null) {
                 ofThread.set(new LinkedHashSet<>());
             }
@@ -58,9 +66,24 @@ public final class HeldLocks {
 
         /** The current thread has left the lock, or has been told of its loss. */
         public void removeFromThread(final OfThread lock) {
+            owner = null;
             final Set<OfThread> locks = ofThread.get();
             if (locks != null && locks.remove(lock) && locks.isEmpty()) {
                 ofThread.remove();
+            }
+        }
+
+        /** Logs, once, if the thread that holds this lock has ended. As in the JDK, the lock then stays held. */
+        public void warnIfThreadHasEnded(final String key) {
+            final Thread thread = owner;
+            // A thread may have left the lock just before it ended.
+            if (thread != null && !thread.isAlive() && owner != null) {
+                owner = null;
+                LOCK.warn(
+                        "Thread {} has ended without unlocking {}. Nobody gets that lock until this node or client"
+                                + " is closed. Call unlock() in a finally block",
+                        thread.getName(),
+                        key);
             }
         }
     }

@@ -5,6 +5,7 @@
 package io.totemic.async;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,28 @@ final class GrantTest {
         assertThat(grant).isNotDone();
         other.completeExceptionally(new TimeoutException());
         assertThat(grant.deliver("lock")).isFalse();
+    }
+
+    @Test
+    void shouldBeWithdrawnWhenAWaitTimesOut() {
+        assertThatThrownBy(() -> grant.thenApply(String::trim).get(1, TimeUnit.MILLISECONDS))
+                .isInstanceOf(TimeoutException.class);
+        assertThat(grant.deliver("lock")).isFalse();
+    }
+
+    @Test
+    void shouldBeWithdrawnWhenAWaitIsInterrupted() {
+        Thread.currentThread().interrupt();
+        assertThatThrownBy(grant::get).isInstanceOf(InterruptedException.class);
+        assertThat(grant.deliver("lock")).isFalse();
+    }
+
+    @Test
+    void shouldOutlastAWaitIfACallbackWantsTheAnswer() {
+        final CompletableFuture<Integer> used = grant.thenApply(String::length);
+        assertThatThrownBy(() -> grant.get(1, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+        grant.deliver("lock");
+        assertThat(used).isCompletedWithValue(4);
     }
 
     /** Regression: the function was skipped, and nobody released the lock. */

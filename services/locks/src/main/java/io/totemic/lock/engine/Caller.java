@@ -213,6 +213,11 @@ final class Caller implements LockGrant, LockEngine.News {
         term = ofGrant;
     }
 
+    /** Whether the lock is granted to a thread that has waited for it. */
+    boolean isHeldByThread() {
+        return call.isBlocking() && term != null;
+    }
+
     void onTableEnded() {
         hasTableEnded.set(true);
     }

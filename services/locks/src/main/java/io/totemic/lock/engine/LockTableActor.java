@@ -96,6 +96,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private static final String NOT_IN_FORCE = "the lock table is not in force yet";
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
+    private static final Duration THREADS_INTERVAL = Duration.ofSeconds(2);
+
     /** A request, either of an actor or of a caller. The lock of a guest neither guards nor holds up this node. */
     private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient, boolean isOfGuest) {}
 
@@ -292,6 +294,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     .forEach(this::releaseAfterWrites);
         } else if (message instanceof Compare) {
             requests.comparePostponed(effects);
+        } else if (message instanceof TableSignal.LookAtThreads) {
+            callers().stream().filter(Caller::isHeldByThread).forEach(caller -> {
+                caller.term().warnIfThreadHasEnded(caller.key());
+                lookAtThreadsLater();
+            });
         } else if (message instanceof GetState get) {
             get.replyTo().tell(stateOf(get.key()));
         } else if (message instanceof TableSignal.CallState get) {
@@ -677,6 +684,12 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
+    private void lookAtThreadsLater() {
+        if (!timers.isTimerActive(TableSignal.LookAtThreads.class)) {
+            timers.startSingleTimer(TableSignal.LookAtThreads.class, new TableSignal.LookAtThreads(), THREADS_INTERVAL);
+        }
+    }
+
     @Override
     public void tell(final TableEffect.Tell effect) {
         final Claim claim = claims.get(effect.requestNumber());
@@ -690,6 +703,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final HeldLocks.Term term = replica.writes.onGranted(effect.requestNumber());
             Optional.ofNullable(claim.caller).ifPresent(caller -> caller.onTerm(term));
             holders.onGranted(effect.requestNumber(), claim.owner);
+            if (claim.caller != null && claim.caller.isHeldByThread()) {
+                lookAtThreadsLater();
+            }
         }
         if (effect.notice() == Notice.GRANTED) {
             shownTokens.show(

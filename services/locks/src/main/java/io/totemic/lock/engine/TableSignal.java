@@ -70,6 +70,9 @@ sealed interface TableSignal extends LockTable.Internal {
 
     record Compare() implements TableSignal {}
 
+    /** It is time to look for threads that have ended with their locks. */
+    record LookAtThreads() implements TableSignal {}
+
     record Timeout(long requestNumber, Duration restForAnswer) implements TableSignal {}
 
     record AnswerDue(long requestNumber) implements TableSignal {}
