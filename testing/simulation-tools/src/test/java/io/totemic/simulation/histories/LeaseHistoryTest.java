@@ -49,7 +49,12 @@ final class LeaseHistoryTest {
         cluster.act(new Action.Build(NodeId.of(1), LeaseHistory.WITHOUT_PULSES))
                 .partition(SimulatedCluster.nodes(1, 2))
                 .start()
-                .runFor(A_WHILE);
+                .awaitRing(A_WHILE, 1, 2)
+                .awaitQuorum(1, A_WHILE)
+                .totemic(1)
+                .quorum()
+                .cancelWaitForAll();
+        cluster.runFor(A_WHILE);
         final Locks.Held held =
                 (Locks.Held) cluster.await(locks.on(1).acquire("a", LockTable.Mode.EXCLUSIVE, A_WHILE), A_WHILE);
 

@@ -155,6 +155,7 @@ final class DistributedLockTest {
     @SimulatedTest(nodes = 3)
     void shouldBeGrantedAtAColdStartWithoutEveryNode(final SimulatedCluster cluster) {
         final PerNode<Command> locks = cluster.spawnOnEach("lock", node -> DistributedLock.create(node, "lock"));
+        cluster.start().awaitOneRing().runFor(A_WHILE).crash(1, 2, 3);
         cluster.start(1, 2).awaitOneRing();
         final Probe<Event> owner = cluster.probe(Event.class);
 

@@ -235,7 +235,7 @@ final class LockTableTest {
     @SimulatedTest(nodes = 5, seeds = 1)
     void shouldKeepTenThousandLocksWhenTheSenderOfTheTableCrashes(final SimulatedCluster cluster) {
         final PerNode<Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
-        cluster.start(1, 2, 3, 5).awaitOneRing().runFor(A_WHILE);
+        cluster.start().awaitOneRing().leave(4).awaitOneRing().runFor(A_WHILE);
         final Probe<Event> owner = cluster.probe(Event.class);
         final Probe<Event> lost = cluster.probe(Event.class);
         for (int key = 0; key < LOCKS; key++) {

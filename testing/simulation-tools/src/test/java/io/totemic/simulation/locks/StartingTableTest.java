@@ -93,6 +93,8 @@ final class StartingTableTest {
 
     /** Returns with node 1 ready, long before the takeover delay is over. */
     private void start(final SimulatedCluster cluster, final int... nodes) {
+        // All nodes have met once, so that a majority is enough.
+        cluster.start().awaitOneRing().runFor(SOON).crash(1, 2, 3);
         tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it", DELAY));
         cluster.start(nodes).awaitOneRing().runFor(SOON);
         assertThat(cluster.totemic(1).replicas().status()).singleElement().matches(Replicas.Status::isServing);
