@@ -8,8 +8,8 @@ import io.totemic.annotation.InternalApi;
 import java.util.stream.Stream;
 
 /**
- * The limits that are stored with a map, queue or topic, or a change of them. Each is 0 for its default. In a change, it
- * is {@link #KEPT} if it is not named.
+ * The limits that are stored with a map, queue or topic, or a change of them. Each is 0 for its default. In a change,
+ * it is {@link #KEPT} if it is not named.
  *
  * @param bytes how large a map or a queue may grow, or how much a topic retains
  * @param events how many events a topic retains

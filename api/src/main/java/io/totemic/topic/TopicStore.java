@@ -76,7 +76,7 @@ public interface TopicStore {
         return value;
     }
 
-    /** Limits that are not named have their defaults. Throws {@link IllegalArgumentException} if no topic can have them. */
+    /** A limit that is not named has its default. Throws {@link IllegalArgumentException} if one is out of range. */
     static Retention retentionOf(final StateLimits limits) {
         return new Retention(
                 limits.events() <= 0 ? Retention.DEFAULT.events() : limits.events(),

@@ -13,8 +13,8 @@ public sealed interface TopicResult {
     record Accepted(Place end) implements TopicResult {}
 
     /**
-     * The retention was replaced. It is stored as {@link Accepted}, which all releases read, so a node that has received
-     * the state since the command may get only that.
+     * The retention was replaced. It is stored as {@link Accepted}, which all releases read, so a node that has
+     * received the state since the command may get only that.
      */
     record Configured(Place end, Retention former, Retention next) implements TopicResult {}
 
