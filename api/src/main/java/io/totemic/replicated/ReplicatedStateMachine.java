@@ -28,13 +28,13 @@ import org.apache.pekko.actor.typed.Behavior;
  *       No command is executed while fewer than that are present.
  * </ul>
  *
- * <p>By default the state is kept in memory only. It survives the crash of any minority, and a restart of all nodes one
+ * <p>Even in memory, the state survives the crash of any minority, and a restart of all nodes one
  * after the other: a node that leaves waits until others have the state. If an absent replica may have a more recent
  * state, the others refuse commands ({@link Role#FORGOTTEN}) until all replicas are present. If the whole state is
  * lost, an operator must allow a new start with {@link io.totemic.Replicas#forceRecovery}, or in advance with {@code
  * totemic.replicas.new-life}. At the very first start nothing is executed until all replicas have been present once.
  *
- * <p>With {@link ReplicationSettings#durable()}, a command is answered when it is on the disks of more than half of the
+ * <p>Unless the settings are {@code ofInMemory}, a command is answered when it is on the disks of more than half of the
  * replicas. The guarantees then also hold if all nodes fail at once, and a minority of them loses its files.
  *
  * <p>Without a quorum provider, in a cluster of more than one node, every command is answered with {@link Refused}.

@@ -23,8 +23,12 @@ public sealed interface ReplicaCommand {
      */
     record ForceRecovery(CompletableFuture<Boolean> isNeeded) implements ReplicaCommand {}
 
-    /** Complete {@code records} with the state after all commands that were answered so far. */
-    record Export(CompletableFuture<Exported> records) implements ReplicaCommand {}
+    /**
+     * Complete {@code isReady} when {@code cut} includes all commands that were answered so far, and {@code records}
+     * with the state at that cut.
+     */
+    record Export(Cut cut, CompletableFuture<Void> isReady, CompletableFuture<Exported> records)
+            implements ReplicaCommand {}
 
     /** An encoded label, and a state that its receiver must close. {@code estimatedBytes} may be far off. */
     record Exported(byte[] label, FrozenState state, long estimatedBytes) {}

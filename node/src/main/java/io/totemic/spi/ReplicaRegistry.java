@@ -293,15 +293,32 @@ public final class ReplicaRegistry {
         return all;
     }
 
-    /** Sends {@link Export}. The caller needs a timeout, since a replica may end before it reads that. */
+    /** Exports one state. The caller needs a timeout. */
     public CompletableFuture<Exported> export(final String group) {
-        final Registration registration = oldestByGroup().get(group);
-        if (registration == null) {
-            return CompletableFuture.failedFuture(new IllegalStateException("it is closed"));
+        return export(List.of(group), new Cut()).get(group);
+    }
+
+    /**
+     * Sends {@link Export} to these replicas, and fixes the cut when all are ready or have failed. The caller needs a
+     * timeout, since a replica may end before it reads that.
+     */
+    public Map<String, CompletableFuture<Exported>> export(final List<String> groups, final Cut cut) {
+        final Map<String, Registration> open = oldestByGroup();
+        final Map<String, CompletableFuture<Exported>> records = new TreeMap<>();
+        final List<CompletableFuture<?>> ready = new ArrayList<>();
+        for (final String group : groups) {
+            final Export export = new Export(cut, new CompletableFuture<>(), new CompletableFuture<>());
+            records.put(group, export.records());
+            ready.add(CompletableFuture.anyOf(export.isReady(), export.records()));
+            if (open.containsKey(group)) {
+                open.get(group).replica.tell(export);
+            } else {
+                export.records().completeExceptionally(new IllegalStateException("it is closed"));
+            }
         }
-        final Export export = new Export(new CompletableFuture<>());
-        registration.replica.tell(export);
-        return export.records();
+        final var unused = CompletableFuture.allOf(ready.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((all, someFailure) -> cut.fix());
+        return records;
     }
 
     private Map<String, Registration> oldestByGroup() {

@@ -72,7 +72,7 @@ final class EntryCommandTest {
         shell.run("data put --json --ttl 3s hosts web/2 -2");
         assertThat(lines.readLine()).startsWith("{\"key\":\"web/2\",\"value\":-2,");
         assertThat(lines.readLine()).isEqualTo("{\"key\":\"web/2\",\"value\":null}");
-        assertThat(shell.run("data destroy --accept-data-loss hosts")).isEqualTo(new Shell.Result(0, "", ""));
+        assertThat(shell.destroy("hosts")).isEqualTo(new Shell.Result(0, "", ""));
         assertThat(watch.waitFor()).isEqualTo(1);
         assertThat(shell.run("data get hosts web/1").errors()).contains("does not exist");
     }
@@ -84,12 +84,10 @@ final class EntryCommandTest {
         queue.put("a", "hello").toCompletableFuture().join();
         topic.publish("a", "hello").toCompletableFuture().join();
 
-        assertThat(shell.run("data destroy --accept-data-loss mails").errors()).contains("does not exist");
-        assertThat(shell.run("data destroy --accept-data-loss --kind queue mails"))
-                .isEqualTo(new Shell.Result(0, "", ""));
+        assertThat(shell.destroy("mails").errors()).contains("does not exist");
+        assertThat(shell.destroy("--kind queue mails")).isEqualTo(new Shell.Result(0, "", ""));
         assertThatThrownBy(queue.put("b", "hello").toCompletableFuture()::join).hasMessageContaining("does not exist");
-        assertThat(shell.run("data destroy --accept-data-loss --kind topic mails"))
-                .isEqualTo(new Shell.Result(0, "", ""));
+        assertThat(shell.destroy("--kind topic mails")).isEqualTo(new Shell.Result(0, "", ""));
         assertThatThrownBy(topic.lastPlace().toCompletableFuture()::join).hasMessageContaining("does not exist");
     }
 

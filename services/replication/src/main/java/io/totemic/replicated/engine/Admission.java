@@ -44,6 +44,7 @@ final class Admission<S, C, R> {
     private final ReplicaEffect.Handler handler;
     private final Effects<ReplicaEffect> effects = new Effects<>();
     private final HeldLocks locks;
+    private final DiskPromise disks;
 
     /** The scopes of the commands that actors have sent straight to the replica, and that have no answer yet. */
     private final OpenScopes scopes = new OpenScopes();
@@ -56,7 +57,9 @@ final class Admission<S, C, R> {
             final Replica core,
             final Clients<S, R> clients,
             final ReplicaEffect.Handler handler,
-            final HeldLocks locks) {
+            final HeldLocks locks,
+            final DiskPromise disks) {
+        this.disks = disks;
         this.locks = locks;
         this.self = self;
         this.settings = settings;
@@ -129,14 +132,21 @@ final class Admission<S, C, R> {
     }
 
     private void execute(final C command, final Consumer<Answer<R>> client) {
+        // The registration of a client changes nothing that an application could lose.
+        final boolean isWrite = !(command instanceof RepeatableMachine.Numbered<?>);
+        final Optional<Answer<R>> unstorable = isWrite && ended.isEmpty() ? disks.refusal() : Optional.empty();
         final long request = core.nextRequest();
         final PendingWrite write = locks.beginWrite();
         scopes.add(request, write.scope());
         clients.addCommand(request, answer -> {
             scopes.remove(request);
             write.end();
-            client.accept(answer);
+            client.accept(isWrite ? disks.checked(answer) : answer);
         });
+        if (unstorable.isPresent()) {
+            clients.answerCommand(request, unstorable.get());
+            return;
+        }
         gather();
         submit(request, command, Optional.empty());
     }
@@ -146,6 +156,7 @@ final class Admission<S, C, R> {
         final boolean isAlone = core.beginGathering();
         // They may have waited in the mailbox for longer than their locks were held.
         final boolean areSafe = areSafe(call.commands());
+        final Optional<Answer<R>> unstorable = ended.isEmpty() ? disks.refusal() : Optional.empty();
         for (final CallInOrder.Item<C> item : call.commands()) {
             final long request = clients.line().add(call.series(), item.call());
             clients.line().scopes().add(request, item.scope());
@@ -154,6 +165,8 @@ final class Admission<S, C, R> {
                     && (item.spacers().isEmpty() || core.ringHas(Capability.THIRD_EDITION));
             if (ended.isEmpty() && (!isFit || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
+            } else if (unstorable.isPresent() && item.isWrite()) {
+                clients.answerCommand(request, unstorable.get());
             } else {
                 submit(request, item.command(), item.spacers());
             }

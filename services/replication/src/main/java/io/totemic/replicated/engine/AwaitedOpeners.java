@@ -72,6 +72,10 @@ final class AwaitedOpeners<S, C, R> {
         return isOverdue;
     }
 
+    boolean isOfApplication() {
+        return isOfApplication;
+    }
+
     void onOverdue() {
         isOverdue = true;
     }

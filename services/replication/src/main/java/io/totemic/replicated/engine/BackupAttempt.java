@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.protocol.NodeSet;
+import io.totemic.spi.Cut;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.spi.ReplicaRegistry;
@@ -41,7 +42,8 @@ public final class BackupAttempt implements AutoCloseable {
     private final ReplicaRegistry registry;
     private final CompletableFuture<FileInventory> inventory;
     private final List<ReplicaRegistry.Inspection> open;
-    private final Map<String, CompletableFuture<ReplicaCommand.Exported>> reads = new TreeMap<>();
+    private final Map<String, CompletableFuture<ReplicaCommand.Exported>> reads;
+    private final Cut cut = new Cut();
     private List<ReplicaCommand.Exported> kept = List.of();
 
     /** Begins to read. */
@@ -49,10 +51,12 @@ public final class BackupAttempt implements AutoCloseable {
         registry = resources.registry();
         inventory = resources.inventory();
         open = registry.inspect();
-        open.stream()
-                .filter(replica -> replica.isDurable().orElse(true))
-                .map(replica -> replica.status().group())
-                .forEach(group -> reads.put(group, registry.export(group)));
+        reads = registry.export(
+                open.stream()
+                        .filter(replica -> replica.isDurable().orElse(true))
+                        .map(replica -> replica.status().group())
+                        .toList(),
+                cut);
     }
 
     /** Never completes if a replica ends before it answers. */
@@ -60,6 +64,11 @@ public final class BackupAttempt implements AutoCloseable {
         return CompletableFuture.allOf(Stream.concat(Stream.of(inventory), reads.values().stream())
                         .toArray(CompletableFuture<?>[]::new))
                 .exceptionally(someFailure -> null);
+    }
+
+    /** The states that are ready go on without the others, so that a partial backup lacks only those that hang. */
+    void cutNow() {
+        cut.fix();
     }
 
     /** Judges the answers that have come so far. */

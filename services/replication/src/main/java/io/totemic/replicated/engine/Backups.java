@@ -5,20 +5,13 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.async.Deadline;
-import io.totemic.memory.FrozenState;
-import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.ReplicatedStateMachine.Done;
-import io.totemic.replicated.StateMachine;
-import io.totemic.replicated.engine.core.StateLabel;
-import io.totemic.replicated.engine.core.Version;
 import io.totemic.spi.NodeResources;
-import io.totemic.spi.ReplicaCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 
-/** Takes a backup from a running node: an ordered read of each durable state. */
+/** Takes a backup from a running node: all durable states, as they are at one position of the order. */
 public final class Backups {
 
     private static final int NAMED_MAX = 20;
@@ -40,11 +33,15 @@ public final class Backups {
     public static BackupWriter take(final NodeResources resources, final Duration timeout, final boolean mayBePartial)
             throws IOException, InterruptedException {
         final Deadline end = Deadline.after(timeout);
+        final Deadline lastCut = Deadline.after(timeout.minus(timeout.dividedBy(4)));
         final Deadline lastAttempt = Deadline.after(Collections.min(List.of(REPEATED_FOR, timeout.dividedBy(2))));
         while (true) {
             final long takenAtMs = System.currentTimeMillis();
             try (BackupAttempt attempt = new BackupAttempt(resources)) {
-                final boolean unused = end.await(attempt.whenAnswered());
+                if (!lastCut.await(attempt.whenAnswered())) {
+                    attempt.cutNow();
+                    final boolean unused = end.await(attempt.whenAnswered());
+                }
                 final BackupAttempt.Outcome outcome = attempt.conclude();
                 if (outcome.lacking().isEmpty() || lastAttempt.isOver()) {
                     checkWhole(outcome, mayBePartial);
@@ -70,31 +67,5 @@ public final class Backups {
         final int more = lacking.size() - NAMED_MAX;
         return String.join("; ", lacking.subList(0, Math.min(NAMED_MAX, lacking.size())))
                 + (more > 0 ? "; and " + more + " more" : "");
-    }
-
-    /** Called by the replica with the answer to its read. */
-    static <S> void answer(
-            final ReplicaCommand.Export export,
-            final Answer<S> answer,
-            final String group,
-            final Version current,
-            final StateMachine<S, ?, ?> machine,
-            final ReplicaMemory<S> memory) {
-        if (answer instanceof Done<S> done && current.isKnown()) {
-            final StateLabel label = Backup.labelOf(
-                    group,
-                    new Version(
-                            done.place().life(), current.epoch(), done.place().index(), current.lineage()));
-            final FrozenState state = memory.freeze(InspectableMachine.forBackup(machine, done.result()), true);
-            if (!export.records()
-                    .complete(
-                            new ReplicaCommand.Exported(label.encode(), state, memory.estimatedBytes(done.result())))) {
-                state.close();
-            }
-        } else {
-            export.records()
-                    .completeExceptionally(
-                            new IllegalStateException("the ring is changing, or the replica is overloaded"));
-        }
     }
 }

@@ -29,6 +29,11 @@ final class PendingCommand<S, C, R> {
     /** A command that concerns only the guests of the state. Its client hears whether it was applied. */
     record AboutGuest<S, C, R>(Supplier<GuestCommand> maker, Consumer<Boolean> client) implements Request<S, C, R> {
         @Override
+        public boolean isWrite() {
+            return false;
+        }
+
+        @Override
         public C command(final Observation<S> replica) {
             return null;
         }

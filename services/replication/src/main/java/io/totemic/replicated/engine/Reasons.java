@@ -21,8 +21,6 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
             "the cluster has no quorum provider, so each part of a partition would continue by itself: set provider:"
                     + " corosync_votequorum in section quorum";
 
-    static final String NOT_DURABLE_YET =
-            "the state is in memory only, until all nodes run a build and settings that make it durable";
     static final String NOT_STORED_HERE = "the state is durable, but this replica is not set to store it";
     static final String NEW = "it is new, and begins when all nodes have opened it: ";
     static final String DISKS_BEHIND = "too many commands are already waiting for the disks of a majority";
@@ -71,7 +69,7 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
 
     /** Whether the replica only waits for the others at the first start of its state, which is no reason to warn. */
     boolean isFirstStart(final Replica core) {
-        return !core.awaitedOpeners().isEmpty() || !awaitedNodes(core).isEmpty();
+        return !core.awaitedOpeners().isEmpty() || !awaitedNodes(core).isEmpty() || core.awaitsDisksOfKeepers();
     }
 
     /** The nodes outside the ring that a new state waits for, once all nodes on the ring have opened it. */
@@ -122,6 +120,11 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
                 state + " belongs to cluster " + core.rounds().replicaSet().cluster() + ", but this is cluster "
                         + disowned.cluster() + ". " + remedy;
             case UNRELATED -> state + " has nothing to do with the state of the other nodes. " + remedy;
+            case RESTORED_IN_VAIN ->
+                state + " was restored from a backup, but the cluster has a state of this name already. To use the"
+                        + " backup, stop all nodes, run totemic state set-aside on each, and restore again. To keep the"
+                        + " state of the cluster, stop this node and run totemic state set-aside "
+                        + file.map(Reasons::directoryOf).orElse("there");
             case AHEAD -> state + " was in force on a later ring than " + core.ring() + ". Restart this node";
         };
     }

@@ -104,6 +104,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final Snapshots<S> snapshots;
     private final LocalState<S, C, R> local;
     private final BudgetShare<S> share;
+    private final Exports<S, C, R> exports;
 
     /** Null if this replica stores nothing. */
     private final StateLog<S> log;
@@ -206,7 +207,14 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(
-                self, settings, core, clients, this, services.resources().heldLocks());
+                self,
+                settings,
+                core,
+                clients,
+                this,
+                services.resources().heldLocks(),
+                new DiskPromise(core, resources));
+        exports = new Exports<>(self, group.name(), core, admission, local, machine, memory);
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.
         needsPrimary = StatePolicy.of(newLife).needsPrimaryRing() || usage == Usage.LEASED_READS;
@@ -368,10 +376,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof ReplicaSignal.DaemonsFound<S, C, R> found) {
             openers.onFound(found);
             report.updateReadiness();
+            hasChanged |= report.cannotBegin();
         } else if (message instanceof WriteAgain<S, C, R>) {
             log.resume();
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
+        } else if (message instanceof ReplicaSignal.CutFixed<S, C, R> fixed) {
+            exports.onFixed(fixed.export());
         } else if (message instanceof HandOverDue<S, C, R> due) {
             handOver.onDue(due.isOver());
         } else if (message instanceof Joined<S, C, R> joined) {
@@ -423,7 +434,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (command instanceof ReplicaCommand.ForceRecovery begin) {
             recovery.onRequest(begin.isNeeded(), effects);
         } else if (command instanceof ReplicaCommand.Export export) {
-            admission.read(answer -> Backups.answer(export, answer, group.name(), core.version(), machine, memory));
+            exports.begin(export);
         } else if (command instanceof ReplicaCommand.Depart depart) {
             handOver.begin(depart.gone());
             core.onDepart(effects);
@@ -453,6 +464,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (event instanceof MemberEvent.Delivered delivered) {
             final long absences = core.ownAbsences() + core.otherAbsences();
             core.onLeastRingSeq(recovery.leastRingSeq());
+            exports.before(delivered.position());
             core.onDelivered(delivered, effects);
             hasChanged |= absences != core.ownAbsences() + core.otherAbsences();
             if (core.standing() != Standing.SERVING) {
@@ -491,7 +503,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.line()
                 .show(new Observation<>(
                         view,
-                        core.shortage() != null && core.shortage().isLost(),
+                        (core.shortage() != null && core.shortage().isLost()) || report.cannotBegin(),
                         report.isFirstStart(),
                         ended,
                         capabilities,
@@ -573,6 +585,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     public void onState(final StateEffect effect) {
         if (effect instanceof StateEffect.Apply) {
             resources.kept().ifPresent(Keeping.Note::onUse);
+        } else if (effect instanceof StateEffect.Retain) {
+            exports.onRound();
         }
         local.on(effect);
     }

@@ -544,7 +544,8 @@ public final class ReplicaClient<S, C, R> {
                     sentUpTo,
                     call.attempt(name, sentUpTo, firstOpen, latest),
                     call.request.scope(),
-                    call.request.spacers().map(Spacers::numbered)));
+                    call.request.spacers().map(Spacers::numbered),
+                    call.request.isWrite()));
             isSeriesOver = call.isProvisional();
         }
         if (!commands.isEmpty()) {

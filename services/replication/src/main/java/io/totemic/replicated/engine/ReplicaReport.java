@@ -99,6 +99,11 @@ final class ReplicaReport {
         return reasons.isFirstStart(core);
     }
 
+    /** Whether this is the state machine of an application, and waits for a daemon, which can never run it. */
+    boolean cannotBegin() {
+        return obstacle.isPresent() && openers.isOfApplication();
+    }
+
     void updateReadiness() {
         final NodeSet awaited = core.awaitedOpeners();
         openers.onAwaited(awaited);
@@ -113,8 +118,9 @@ final class ReplicaReport {
         resources.registration().onlyKeepers(core.hasOnlyKeepers());
         final String reason = diskTrouble.isEmpty() ? reason() : diskTrouble;
         // Otherwise one client could make all keepers unready, by asking for a new map while a node is down.
-        final boolean isExcused =
-                resources.isKept() ? isFirstStart() || isDormant() : !awaited.isEmpty() && obstacle.isEmpty();
+        final boolean isExcused = resources.isKept()
+                ? isFirstStart() || isDormant()
+                : (!awaited.isEmpty() && obstacle.isEmpty()) || core.awaitsDisksOfKeepers();
         // Only a deploy can help then, and it waits for this node to be ready.
         final boolean needsDeploy = openers.areOverdue(!core.isNew() && core.lacksOnlyOpeners());
         if (reason.isEmpty() || isExcused || (needsDeploy && diskTrouble.isEmpty())) {
@@ -213,7 +219,8 @@ final class ReplicaReport {
     /** The state is durable although this replica is not set so, or the other way round. */
     void onOtherDurability(final boolean isSetDurable) {
         if (!resources.isKept()) {
-            REPLICA.warn("{}: {}", group, isSetDurable ? Reasons.NOT_DURABLE_YET : Reasons.NOT_STORED_HERE);
+            (isSetDurable ? new DiskPromise(core, resources).warning() : Optional.of(Reasons.NOT_STORED_HERE))
+                    .ifPresent(warning -> REPLICA.warn("{}: {}", group, warning));
         }
     }
 
@@ -257,7 +264,10 @@ final class ReplicaReport {
     /** What a client is told. */
     <T> Answer<T> answerTo(final ReplicaEffect.Refusal refusal) {
         return switch (refusal) {
-            case FORGOTTEN -> new TryAgain<>(obstacle.orElseGet(() -> reasons.of(refusal, core)));
+            case FORGOTTEN ->
+                cannotBegin()
+                        ? new Refused<>(obstacle.orElseThrow())
+                        : new TryAgain<>(obstacle.orElseGet(() -> reasons.of(refusal, core)));
             case NO_CAPACITY, RING_CHANGED, ASIDE -> new TryAgain<>(reasons.of(refusal, core));
             case NO_PROVIDER -> new Refused<>(Reasons.NO_PROVIDER);
             case UNKNOWN -> new Unknown<>();

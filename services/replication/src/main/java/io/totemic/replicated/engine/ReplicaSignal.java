@@ -37,8 +37,11 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
     /** Commands of the {@link ReplicaClient}. */
     record CallInOrder<S, C, R>(long series, List<Item<C>> commands) implements ReplicaSignal<S, C, R> {
         /** A command with the number of its call, and the locks that it was taken under. */
-        record Item<C>(long call, C command, LockScope scope, Optional<Spacers<C>> spacers) {}
+        record Item<C>(long call, C command, LockScope scope, Optional<Spacers<C>> spacers, boolean isWrite) {}
     }
+
+    /** The place of this export is known now. */
+    record CutFixed<S, C, R>(ReplicaCommand.Export export) implements ReplicaSignal<S, C, R> {}
 
     record CallExecute<S, C, R>(C command, Consumer<Answer<R>> client) implements ReplicaSignal<S, C, R> {}
 

@@ -35,6 +35,11 @@ public interface Request<S, C, R> {
         return false;
     }
 
+    /** False for the ticks and the sessions of clients, which must go on while writes are refused. */
+    default boolean isWrite() {
+        return true;
+    }
+
     /** The locks under which the application has made this call. Commands of the service itself have none. */
     default LockScope scope() {
         return LockScope.NONE;

@@ -278,6 +278,11 @@ public final class TickTimer<S, C, R> {
             return leap.ticks() > 1 && mayLeap(observation) ? Optional.of(leap) : Optional.empty();
         }
 
+        @Override
+        public boolean isWrite() {
+            return false;
+        }
+
         /** A node that refuses writes must still keep the time. */
         @Override
         public boolean isAdmitted() {

@@ -175,6 +175,22 @@ final class RestoredClusterTest {
         assertServes("Tuesday", 3);
     }
 
+    @SimulatedTest(seeds = 2)
+    void shouldFailARestoreBesideAStateOfTheSameName(final SimulatedCluster simulated) throws IOException {
+        runOldCluster(simulated);
+        restore(monday);
+
+        cluster.start();
+
+        assertThat(refusalOf(1)).contains("orders", "the cluster has a state of this name already", "set-aside");
+        assertThat(cluster.await(maps.on(2).get("day"), LIMIT).orElseThrow().value())
+                .isEqualTo("Wednesday");
+        assertThatThrownBy(() -> cluster.await(maps.on(1).get("day"), LIMIT))
+                .hasStackTraceContaining("restored from a backup");
+        cluster.crash(1).loseDisk(1).start(1);
+        assertServes("Wednesday", 1);
+    }
+
     @SimulatedTest(seeds = 5)
     void shouldSurviveTheCrashOfANodeWhileItBegins(final SimulatedCluster simulated) throws IOException {
         runOldCluster(simulated);

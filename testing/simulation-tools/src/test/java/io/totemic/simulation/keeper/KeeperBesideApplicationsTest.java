@@ -21,11 +21,14 @@ import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.replicated.ExactlyOnce;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateMachine;
 import io.totemic.replicated.core.NewLife;
+import io.totemic.replicated.engine.ReplicaActors;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
@@ -33,6 +36,7 @@ import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 
 /** Applications on nodes 1 and 2, and a keeper on node 3. */
@@ -309,7 +313,7 @@ final class KeeperBesideApplicationsTest {
                 return new Applied<>(command, state);
             }
         };
-        cluster.spawn(
+        final var own = cluster.spawn(
                 1,
                 "own",
                 node -> ReplicatedStateMachine.create(
@@ -323,6 +327,22 @@ final class KeeperBesideApplicationsTest {
         assertThat(kept.isReady(1)).isFalse();
         assertThat(kept.reason(1)).contains("node 3 never will", "state machine of an application");
         assertThat(kept.replicas(3)).isEmpty();
+        final var once = cluster.spawn(
+                1,
+                "once",
+                node -> ExactlyOnce.create(
+                        node,
+                        "once",
+                        echo,
+                        ReplicationSettings.of(node.codecOf(String.class), node.codecOf(String.class)),
+                        node.codecOf(String.class)));
+        cluster.runFor(SOON);
+        final CompletableFuture<Answer<String>> plain = new CompletableFuture<>();
+        final CompletableFuture<Answer<String>> repeated = new CompletableFuture<>();
+        own.tell(ReplicaActors.execute("a", plain::complete));
+        once.tell(ReplicaActors.execute("a", repeated::complete));
+        assertThat(cluster.await(plain, SOON).toString()).contains("Refused", "Run the application there");
+        assertThat(cluster.await(repeated, SOON).toString()).contains("Run the application there");
     }
 
     @SimulatedTest(seeds = 1)

@@ -5,6 +5,7 @@
 package io.totemic.simulation.maps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
@@ -295,20 +296,52 @@ final class DurableMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 3)
-    void shouldBecomeDurableNodeByNode(final SimulatedCluster simulated) {
+    void shouldConfirmNoWriteFromMemoryWhileItBecomesDurableNodeByNode(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY);
-        await(on(1).put("0", 0));
+        await(on(1).put("old", 0));
 
-        settings = DURABLE;
-        for (int node = 1; node <= 3; node++) {
-            cluster.leave(node);
-            start(node);
-            await(on(node).put(String.valueOf(node), node));
+        deploy(1, DURABLE, Capabilities.OWN);
+        assertThatThrownBy(() -> await(on(1).put("refused", 1)))
+                .hasStackTraceContaining("REFUSED")
+                .hasStackTraceContaining("nodes 2 3 have opened it with ofInMemory");
+        await(on(2).put("from memory", 2));
+        assertThat(keysOn(1)).containsOnly("old", "from memory");
+        assertThat(cluster.totemic(1).replicas().areServing())
+                .as("ready, so that the deploy goes on")
+                .isTrue();
+
+        deploy(2, DURABLE, Capabilities.OWN);
+        deploy(3, DURABLE, Capabilities.OWN);
+        await(on(1).put("new", 1));
+        cluster.crash(1, 2, 3);
+        start(2, 3);
+
+        assertThat(keysOn(3)).containsOnly("old", "from memory", "new");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldServeThroughAnUpgradeFromAReleaseThatHadItInMemory(final SimulatedCluster simulated) {
+        final Capabilities former = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
+        simulated.all().forEach(node -> simulated.act(new Action.Build(node, former)));
+        open(simulated, IN_MEMORY);
+
+        // Two nodes are upgraded and go back, and then all are upgraded.
+        final int[] nodes = {1, 2, 2, 1, 1, 2, 3};
+        for (int step = 0; step < nodes.length; step++) {
+            final boolean isBack = step == 2 || step == 3;
+            deploy(nodes[step], isBack ? IN_MEMORY : DURABLE, isBack ? former : Capabilities.OWN);
+            await(on(nodes[step]).put("step " + step, step));
         }
         cluster.crash(1, 2, 3);
         start(2, 3);
 
-        assertThat(keysOn(3)).containsOnly("0", "1", "2", "3");
+        assertThat(keysOn(3)).hasSize(nodes.length);
+    }
+
+    private void deploy(final int node, final MapSettings<String, Integer> next, final Capabilities build) {
+        settings = next;
+        cluster.leave(node).act(new Action.Build(NodeId.of(node), build));
+        start(node);
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

@@ -15,6 +15,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -47,6 +48,18 @@ final class ReplicaLogTest {
         return log.list.stream()
                 .filter(line -> line.getFormattedMessage().contains(text))
                 .count();
+    }
+
+    @SimulatedTest(seeds = 4)
+    void shouldNotWarnOfANewDurableMap(final SimulatedCluster cluster) {
+        cluster.start().awaitOneRing();
+        IntStream.rangeClosed(1, 3).forEach(cluster::coordinator);
+        cluster.runFor(A_WHILE.multipliedBy(cluster.seed() % 2));
+
+        cluster.await(
+                cluster.coordinator(1).map("stock", String.class, String.class).put("tea", "1"), A_WHILE);
+
+        assertThat(log.list).noneMatch(line -> line.getLevel().isGreaterOrEqual(Level.WARN));
     }
 
     @SimulatedTest(seeds = 1)

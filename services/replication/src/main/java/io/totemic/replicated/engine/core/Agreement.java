@@ -294,6 +294,22 @@ final class Agreement {
         return report != null && isUnrelated.test(report) && report.provenance().hasServed();
     }
 
+    /**
+     * Whether this member was restored from a backup that the chosen state does not come from. A restore begins a new
+     * life, and skips a great many places, about as many on each node.
+     */
+    boolean isRestoredInVain(final GroupMember member) {
+        final Report report = received.get(member);
+        if (!capabilities.has(Capability.WHOLE_BACKUPS) || isRestore() || !isDisregarded(member)) {
+            return false;
+        }
+        final Version restored = report.version();
+        return report.isAdopted()
+                && restored.backupMs() != 0
+                && chosen().isKnown()
+                && (chosen().life() == restored.life() || chosen().index() < restored.index() / 2);
+    }
+
     /** Whether the file of this member has no say, although it is readable. */
     boolean isDisregarded(final GroupMember member) {
         return received.containsKey(member) && !reports.all().contains(received.get(member));
@@ -457,6 +473,25 @@ final class Agreement {
         return chosen().isKnown()
                 ? hasApplication && !reports.any(report -> !report.provenance().hasDisk())
                 : reports.any(report -> report.provenance().hasDisk() && !isFollower(told.get(report.member())));
+    }
+
+    /** The nodes on which an application has opened the state in memory. */
+    NodeSet nodesInMemory() {
+        return reports.nodesWhere(report ->
+                !report.provenance().hasDisk() && !told.get(report.member()).isKeeper());
+    }
+
+    /** Whether the state is durable, or will be when the keepers offer their disks. */
+    boolean wantsDisks() {
+        return isDurable() || (hasApplication && nodesInMemory().isEmpty());
+    }
+
+    /** Whether the next round will have enough disks, because those of keepers are all that this one lacks. */
+    boolean lacksOnlyDisksOfKeepers() {
+        return missingDisks() > 0
+                && nodesInMemory().isEmpty()
+                && nextSet().hasNodes()
+                && nextSet().missingFrom(reports.present()) == 0;
     }
 
     private boolean wasDurable() {

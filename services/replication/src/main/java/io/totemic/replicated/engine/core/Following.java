@@ -78,9 +78,9 @@ public final class Following {
         if (!isUnasked || isDiskWanted) {
             return false;
         }
-        isDiskWanted = agreement.isDurable();
+        isDiskWanted = agreement.wantsDisks();
         verdict = isDiskWanted ? Verdict.NEEDED : verdictOnStateInMemory(agreement);
-        return isDiskWanted && !agreement.isEnough();
+        return isDiskWanted && !(agreement.isEnough() && agreement.isDurable());
     }
 
     private Verdict verdictOnStateInMemory(final Agreement agreement) {

@@ -10,6 +10,9 @@ public enum Misfit {
     FOREIGN,
     /** It has nothing to do with the state that most replicas have. */
     UNRELATED,
+    /** It was restored from a backup, but the cluster has a state of that name already. */
+    RESTORED_IN_VAIN,
+
     /** It was in force on a later ring than the present one, so versions would not order the two. */
     AHEAD
 }

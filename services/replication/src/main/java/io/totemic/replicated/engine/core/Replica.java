@@ -167,6 +167,11 @@ public final class Replica {
         return !running.isEmpty() && shortage().absent().isSubsetOf(running);
     }
 
+    /** Whether a new state only waits for the round in which keepers offer their disks, which follows at once. */
+    public boolean awaitsDisksOfKeepers() {
+        return isNew() && rounds.agreement().lacksOnlyDisksOfKeepers();
+    }
+
     /** Whether commands are refused although no member has any trace of a state, as at the very first start. */
     public boolean isNew() {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();

@@ -104,6 +104,11 @@ public final class Rounds {
         return durability.isDurable();
     }
 
+    /** The nodes whose applications keep the state from becoming durable; empty if it is, or between rounds. */
+    public NodeSet nodesInMemory() {
+        return phase.hasChosen() && !agreement.isDurable() ? agreement.nodesInMemory() : NodeSet.EMPTY;
+    }
+
     Phase phase() {
         return phase;
     }
@@ -542,6 +547,10 @@ public final class Rounds {
         if (isOrdered()) {
             // Earlier requests of their senders may have been lost with the last round.
             outbox.putBack(held.drainKeeping(self));
+        }
+        if (agreement.isRestoredInVain(self)) {
+            disown(input, Misfit.RESTORED_IN_VAIN, out);
+            return;
         }
         if (!agreement.isEnough()) {
             enter(input, agreement.isEnoughOnNextRing() ? Phase.LACKING_RING : Phase.NOT_ENOUGH);
