@@ -103,6 +103,9 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
             grant = ++grants;
             onChange.run();
         }
+        if (term != null) {
+            term.warnIfThreadHasEnded(key());
+        }
     }
 
     private void onLeaseOver() {
