@@ -103,7 +103,7 @@ public final class Totemic implements Extension, TotemicNode {
      * <p>Fails with {@code io.totemic.config.ConfigException} if frames are to be encrypted and the key cannot be read,
      * with {@code PortTakenException} if the port of the node is in use, with {@code UncheckedIOException} if its state
      * directory cannot be used, with {@code IllegalArgumentException} if the node is not in the nodelist, and with
-     * {@code IllegalStateException} if the node was started before.
+     * {@code IllegalStateException} if the node was started before, or has no state directory.
      */
     public CompletionStage<Done> start(final TotemicSettings settings) {
         return lifecycle.start(settings);
@@ -257,9 +257,9 @@ public final class Totemic implements Extension, TotemicNode {
     }
 
     /**
-     * Changes the running cluster to what is under {@code totemic.cluster}, with the same keys as at the start. One
-     * call on one node changes all: nodes, votes, quorum options, timers and limits. Either all members change at the
-     * same place in the order of messages, or none does.
+     * Changes the keys of the running cluster that are given under {@code totemic.cluster}. The others stay as they
+     * are, and null restores a default. One call on one node changes all: nodes, votes, quorum options, timers and
+     * limits. Either all members change at the same place in the order of messages, or none does.
      *
      * <p>Settings that only a restart can change are refused, and so are changes of nodes and votes without quorum. If
      * the members have no quorum by the new nodelist, they are without it until more nodes have started. A node must be
@@ -269,7 +269,7 @@ public final class Totemic implements Extension, TotemicNode {
      * <p>Nodes that were started from a {@code corosync.conf} by {@code totemic node} refuse: reload their files with
      * {@code corosync-cfgtool -R}. No future fails because of {@code config}.
      *
-     * @param config the whole configuration, for example {@code ConfigFactory.load()} after its file was changed
+     * @param config what changes, or the whole configuration
      */
     public CompletionStage<ReloadResult> reload(final Config config) {
         return lifecycle.reload(config);

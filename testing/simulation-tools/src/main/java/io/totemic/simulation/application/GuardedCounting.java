@@ -37,7 +37,8 @@ final class GuardedCounting implements Workload {
         key = "the " + kind.name().toLowerCase(Locale.ROOT);
         guarded = new Holder.Guarded(
                 key,
-                stage.isDrawn(3),
+                stage.isDrawn(3)
+                        || (kind == Kind.LOCK && !stage.setup().prefix().isEmpty()),
                 new Counter("the counter of " + key, stage),
                 new FencedDatabase(key, stage.findings()),
                 revisions);

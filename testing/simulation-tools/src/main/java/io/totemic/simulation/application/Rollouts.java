@@ -30,9 +30,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Releases add and drop states, and are rolled back at any point. Each deploy restarts one instance, and waits for its
- * readiness probe. No deploy may stick, nothing confirmed may be lost, and nothing destroyed may return. A backup is
- * taken now and then, and must be whole.
+ * Releases add and drop states and fields, and are rolled back at any point. Each deploy restarts one instance, and
+ * waits for its readiness probe. No deploy may stick, nothing confirmed may be lost, and nothing destroyed may return.
+ * A backup is taken now and then, and must be whole.
  *
  * <p>In one run of three, instances may also run release 0.5 of Totemic, which holds only what its application opens.
  */
@@ -57,6 +57,7 @@ final class Rollouts implements Episode {
 
     private Cast cast;
     private Stage stage;
+    private Accounts accounts;
     private boolean mayBeOld;
     private NodeSet old = NodeSet.EMPTY;
 
@@ -73,6 +74,7 @@ final class Rollouts implements Episode {
     public void play(final Cast given) {
         cast = given;
         stage = given.stage();
+        accounts = new Accounts(stage);
         mayBeOld = Math.floorMod(stage.cluster().seed(), 3) == 0;
         if (mayBeOld || !cast.application().areAllKeeping()) {
             stage.findings().count(mayBeOld ? "rollouts with nodes of 0.5" : "rollouts after opting in");
@@ -127,7 +129,9 @@ final class Rollouts implements Episode {
     }
 
     private void deploy(final List<Feature> release, final NodeSet hosts, final NodeSet asOld) {
-        stage.findings().tell("deploy of " + release + " to " + hosts + (asOld.isEmpty() ? "" : ", 0.5 on " + asOld));
+        stage.findings()
+                .tell("deploy of " + release + " with accounts of class " + accounts.drawEdition() + " to " + hosts
+                        + (asOld.isEmpty() ? "" : ", 0.5 on " + asOld));
         destroyed.removeAll(release);
         for (NodeSet left = hosts; !left.isEmpty(); ) {
             final NodeId host = stage.anyOf(left);
@@ -145,6 +149,7 @@ final class Rollouts implements Episode {
         final boolean isKilled = stage.isDrawn(6);
         stage.findings().tell("node " + host + (isKilled ? " is killed" : " stops"));
         installed.put(host, release);
+        accounts.install(host);
         // Until its successor runs, the old process counts too.
         old = asOld ? old.plus(host) : old;
         cast.application().setKeeping(host, !asOld);
@@ -204,6 +209,7 @@ final class Rollouts implements Episode {
                             stage, fresh, installed.getOrDefault(fresh.totemic().self(), List.of())));
         }
         users.values().forEach(FeatureUser::step);
+        accounts.step(cast.application().nodes());
         if (stage.isDrawn(STEPS_PER_BACKUP)) {
             final NodeId source =
                     stage.anyOf(stage.hosts().nodes().and(stage.cluster().up()));
@@ -288,6 +294,7 @@ final class Rollouts implements Episode {
 
     private void audit() {
         cast.operator().awaitReady();
+        accounts.audit();
         final TotemicNode node = stage.totemic(stage.anyOf(hosts()));
         for (final Feature feature : features) {
             if (destroyed.contains(feature)) {

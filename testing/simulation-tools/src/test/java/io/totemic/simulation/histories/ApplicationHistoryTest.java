@@ -139,7 +139,14 @@ final class ApplicationHistoryTest {
             seen.addAll(outcome.counts().keySet());
             return true;
         });
-        assertThat(seen).contains("rollbacks", "backups", "states destroyed", "rollouts with nodes of 0.5");
+        assertThat(seen)
+                .contains(
+                        "rollbacks",
+                        "backups",
+                        "states destroyed",
+                        "rollouts with nodes of 0.5",
+                        "confirmed increments of fields",
+                        "runs with a prefix");
     }
 
     /** Its node had not said that it could give no lease, so a client gave up its session, and a job ran twice. */
