@@ -8,9 +8,7 @@ spring:
 server:
   address: 127.0.0.1
   port: 808${shop.instance}
-management.endpoint.health.group.readiness:
-  include: readinessState,totemic
-  show-details: always
+management.endpoint.health.group.readiness.include: readinessState,totemic
 logging.level.totemic: WARN
 ---
 # Each instance is a node.

@@ -109,6 +109,7 @@ listen({
   },
   onRefused(reason) {
     connected("refused", false);
+    document.body.classList.add("refused");
     setText(byId("sentence"), "The node wants a token.");
     setText(byId("announcement"), "The node wants a token");
     setText(byId("reason"), `${sentence(reason)}.`);

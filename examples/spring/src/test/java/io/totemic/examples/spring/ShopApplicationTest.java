@@ -175,6 +175,7 @@ final class ShopApplicationTest {
     private void run(final int instance, final String... own) {
         final Stream<String> common = Stream.of(
                 "--server.port=0",
+                "--management.endpoint.health.group.readiness.show-details=always",
                 "--logging.level.root=WARN",
                 "--shop.instance=" + instance,
                 "--shop.report-cron=* * * * * *",

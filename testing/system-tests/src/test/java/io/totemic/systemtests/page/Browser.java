@@ -74,6 +74,12 @@ final class Browser implements AutoCloseable {
         return json.valueToTree(driver.executeCdpCommand(method, parameters));
     }
 
+    /** Lets all further requests look as if they had come through a proxy. */
+    void passProxy() {
+        call("Network.enable", Map.of());
+        call("Network.setExtraHTTPHeaders", Map.of("headers", Map.of("Via", "1.1 proxy")));
+    }
+
     void open(final String url) throws Exception {
         driver.get(url);
     }

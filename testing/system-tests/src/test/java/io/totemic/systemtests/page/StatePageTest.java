@@ -129,8 +129,11 @@ final class StatePageTest {
             node.locks().acquire("order/4711", LockTable.Mode.EXCLUSIVE, null);
             node.totemic().joinBytes("notifications", events -> {}, Runnable::run, 0);
 
+            browser.passProxy();
             browser.open("http://127.0.0.1:7749/");
+            browser.await("#sentence", "The node wants a token", LIMIT_S);
             browser.await("#withheld", "only with a token", LIMIT_S);
+            assertThat(browser.barriers()).isEmpty();
             enter(browser, TOKEN);
             browser.await("#locks", "order/4711", LIMIT_S);
             browser.await("#replicas", "paymentsmap", LIMIT_S);
