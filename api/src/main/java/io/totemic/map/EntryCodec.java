@@ -167,7 +167,7 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
     }
 
     /**
-     * Writes a value in place of one that {@link #value} has read, and keeps the unknown fields and the lifetime of that.
+     * Writes a value in place of one that {@link #value} has read, and keeps its unknown fields and its lifetime.
      *
      * @param current null if there is no entry
      * @throws NotDoneException if the value cannot be encoded, or a field would be lost

@@ -294,8 +294,9 @@ final class BlockingMapTest {
         final Map<String, OldState> map = older.asMap();
 
         assertThatThrownBy(() -> map.get("new 0")).isInstanceOf(UnreadableMessageException.class);
-        assertThatThrownBy(() -> map.put("new 0", OldState.PAID)).hasMessageContaining("the change was made");
-        assertThatThrownBy(() -> map.remove("new 1")).hasMessageContaining("the change was made");
+        assertThat(map.put("new 0", OldState.PAID)).isNull();
+        assertThatThrownBy(() -> map.remove("new 1")).isInstanceOf(UnreadableMessageException.class);
+        assertThat(map.keySet().remove("new 1")).isTrue();
         assertThat(map.get("new 0")).isEqualTo(OldState.PAID);
         assertThat(map.containsKey("new 1")).isFalse();
         assertThat(map.containsKey("new 2")).isTrue();

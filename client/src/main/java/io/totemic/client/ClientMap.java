@@ -31,7 +31,9 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -191,8 +193,47 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<MapResult> write(final EncodedWrites writes, final Terms terms) {
-        return calls.call(
-                lane, Lane.Kind.WRITE, writes.bytes(), terms, draftOf(writes), answer -> noted(writes, answer));
+        return writes.isComplete()
+                ? calls.call(
+                        lane, Lane.Kind.WRITE, writes.bytes(), terms, draftOf(writes), answer -> noted(writes, answer))
+                : readAndSend(writes, terms);
+    }
+
+    /** The write takes its place in the lane at once, so that no later one overtakes it while its entries are read. */
+    private CompletableFuture<MapResult> readAndSend(final EncodedWrites writes, final Terms terms) {
+        final Map<Bytes, CompletableFuture<Optional<Stored>>> reads = new LinkedHashMap<>();
+        writes.awaitedKeys().forEach(key -> reads.put(key.bytes(), get(key, terms)));
+        final CompletableFuture<EncodedWrites> completed = CompletableFuture.allOf(
+                        reads.values().toArray(CompletableFuture<?>[]::new))
+                .thenApplyAsync(
+                        all -> writes.completedBy(key -> reads.get(key.bytes()).join()),
+                        calls.loop.transport.callbacks());
+        final CompletableFuture<MapResult> sent = calls.call(
+                lane,
+                Lane.Kind.WRITE,
+                writes.bytes(),
+                terms,
+                new Lane.Draft() {
+                    @Override
+                    public boolean isReady() {
+                        return completed.isDone() && !completed.isCompletedExceptionally();
+                    }
+
+                    @Override
+                    public Call toCall(final Session session, final long timeoutMs) {
+                        return draftOf(completed.join()).toCall(session, timeoutMs);
+                    }
+                },
+                answer -> noted(completed.join(), answer));
+        final CompletableFuture<MapResult> outcome = sent.copy();
+        final var unused = completed.whenComplete((whole, failure) -> calls.loop.run(() -> {
+            if (failure != null) {
+                outcome.completeExceptionally(failure);
+            }
+            lane.send();
+        }));
+        final var unusedToo = outcome.whenComplete((result, failure) -> sent.cancel(false));
+        return outcome;
     }
 
     private Lane.Draft draftOf(final EncodedWrites writes) {
