@@ -29,6 +29,13 @@ _SLOW_FUNCTION = 0.02
 _ANY_ENTRY = Entry(None, "")
 
 
+def _keeping_lifetime(change: Json) -> Json:
+    """Names what a put with a version and without a lifetime means, which a node of release 0.6 does not know."""
+    if "ifVersion" not in change or "action" in change or "ttlSeconds" in change or change["ephemeral"]:
+        return change
+    return {**change, "action": "PUT_KEEPING_LIFETIME"}
+
+
 class Map(State):
     """A map of the cluster. Keys are str, int, bool, bytes or UUID."""
 
@@ -72,7 +79,10 @@ class Map(State):
         ephemeral: bool = False,
         fence: Lock | None = None,
     ) -> str:
-        """Like `put`, but raises `ConditionError` unless the entry is still `expected`. None expects no entry."""
+        """Like `put`, but raises `ConditionError` unless the entry is still `expected`. None expects no entry.
+
+        The entry keeps its lifetime, unless `ttl` or `ephemeral` gives it another.
+        """
         return self.write([Change.put(key, value, ttl=ttl, ephemeral=ephemeral).expecting(expected)], fence=fence)
 
     def write(self, changes: Sequence[Change], *, fence: Lock | None = None) -> str:
@@ -80,7 +90,7 @@ class Map(State):
         for each in changes:
             require(isinstance(each, Change), "each change", each, "a Change, such as Change.put(key, value)")
         require(fence is None or isinstance(fence, Lock), "fence", fence, "the Lock itself")
-        fields: Json = {"changes": [each._to_wire() for each in changes]}
+        fields: Json = {"changes": [_keeping_lifetime(each._to_wire()) for each in changes]}
         if fence is not None:
             fields["fence"] = {"name": fence.name, "token": fence.token}
         answer = self._write("write", fields)
@@ -102,7 +112,7 @@ class Map(State):
         """Replaces the value by a function of it, or of `default` if there is no entry. Returns the new entry.
 
         If others write the entry meanwhile, the function is called again, so it should have no side effects.
-        With `keep_ttl`, an entry that exists keeps its lifetime, and `ttl` counts only for a new one.
+        The entry keeps its lifetime, unless `ttl` gives it another. With `keep_ttl`, `ttl` counts only for a new entry.
         """
         self._attachment.check_process()
         deadline = self._deadline()
