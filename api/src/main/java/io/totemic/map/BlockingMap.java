@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * See {@link ReplicatedMap#asMap}. A change that does not depend on the value is one command; the others are
+ * See {@link ReplicatedMap#asMap}. A change that does not depend on the former value is one command; the others are
  * updates by a function.
  */
 final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap<K, V> {

@@ -8,7 +8,7 @@ import io.totemic.map.data.Change;
 import java.time.Duration;
 
 /**
- * How long an entry remains if nobody removes it. Each write of the entry sets it anew.
+ * How long an entry remains if nobody removes it. A put without a condition sets it anew.
  *
  * <p>Time is counted in the order of the commands, in whole seconds that only pass while the map serves. So an entry
  * lives at least as long as it should, whatever the time of day is. However long that is, it ends up to about two

@@ -29,8 +29,9 @@ public enum Reason {
      */
     FULL,
     /**
-     * Nothing was done, and never will be: a key or value cannot be encoded or is too large, the cluster has no quorum
-     * provider, or the map has ended on this node.
+     * Nothing was done, and never will be: a key or value cannot be encoded or is too large, the write would lose an
+     * unknown field, the key has another type than the stored ones, the cluster has no quorum provider, or the map has
+     * ended on this node.
      */
     REFUSED
 }

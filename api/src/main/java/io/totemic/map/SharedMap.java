@@ -22,6 +22,9 @@ import java.util.function.Function;
  * thread are made in the order of its calls. {@link ReplicatedMap} has all guarantees. On a client, a write
  * that has failed as {@link Reason#UNKNOWN} can still be made after writes that are called later than that failure.
  *
+ * <p>A call that depends on the former value or its version keeps the lifetime of the entry, and the fields that the
+ * class of the values lacks. It is refused if it would lose such a field.
+ *
  * <p>Safe from any thread. Every future completes, on a thread that may block. An operation that was not done fails
  * with {@link NotDoneException}.
  *
@@ -72,7 +75,7 @@ public interface SharedMap<K, V> extends AutoCloseable {
      */
     CompletionStage<Entry<V>> update(K key, Function<Optional<V>, V> function);
 
-    /** Like {@link #update}, but an entry that exists keeps its lifetime; see {@link Write#keepingTtl}. */
+    /** Like {@link #update}, with a lifetime for the entry if it is new. */
     CompletionStage<Entry<V>> updateKeepingTtl(K key, Lifetime ifNew, Function<Optional<V>, V> function);
 
     /** Removes an entry. Completes with whether there was one. */
@@ -83,7 +86,7 @@ public interface SharedMap<K, V> extends AutoCloseable {
 
     /**
      * Makes all changes if all their conditions hold, otherwise none. Completes with the version of the new entries;
-     * empty if a condition does not hold.
+     * empty if a condition does not hold. It is refused if it changes a key twice under a condition.
      */
     CompletionStage<Optional<Place>> write(List<Write<K, V>> writes);
 
@@ -149,11 +152,12 @@ public interface SharedMap<K, V> extends AutoCloseable {
     /**
      * This map as one of the JDK, whose methods wait for the cluster. Those for one key are linearizable; an iterator
      * shows one moment. They throw {@link NotDoneException}, with {@link Reason#UNKNOWN} if the thread is interrupted.
-     * What they write has no lifetime.
+     * Only {@code put} and {@code putAll} end the lifetime of an entry.
      *
      * <p>Each call ends within the timeout of the map. It needs no thread for callbacks, and waits for room if too many
-     * calls are pending. A value is decoded only where the caller receives it: {@code put} and {@code remove} make
-     * their change, and then throw {@link io.totemic.UnreadableMessageException} if they cannot read the former value.
+     * calls are pending. A value is decoded only where the caller receives it. If it cannot be read, the call throws
+     * {@link io.totemic.UnreadableMessageException} and changes nothing, except that {@code put} replaces such a value
+     * and returns null. A function that writes its own key gets an {@code IllegalStateException}.
      */
     ConcurrentMap<K, V> asMap();
 

@@ -123,17 +123,17 @@ public final class UnknownFields<T> {
      */
     public boolean isSameUnseen(final byte[] stored, final Object expected) {
         final Optional<Boolean> isOrigin = origins.isOrigin(stored, expected);
-        if (isOrigin.isPresent()) {
-            return isOrigin.get();
+        if (isOrigin.orElse(false)) {
+            return true;
         }
         try {
             final Optional<Part> field =
                     scan(stored).map(found -> found.value().unknownFields().get(0));
-            if (field.isPresent()) {
+            if (field.isPresent() && isOrigin.isEmpty()) {
                 throw refusal(describe(field.get()) + ", so it may differ from the expected one. Expect the very object"
                         + " that get has returned, or use a version or compute");
             }
-            return true;
+            return field.isEmpty();
         } catch (final IOException e) {
             throw refusal(e.getMessage());
         }

@@ -167,7 +167,7 @@ final class BlockingMapTest {
 
         map.replaceAll((key, value) -> {
             if (key.equals("b") && disturbed.incrementAndGet() <= 3) {
-                map.merge("b", 100, Integer::sum);
+                inThread(() -> map.put("b", value + 100)).join();
                 map.remove("c");
             }
             return value + 1;
@@ -232,7 +232,9 @@ final class BlockingMapTest {
         }));
         Uninterruptibles.awaitUninterruptibly(isInside);
 
-        assertThatThrownBy(() -> map.compute("b", (key, value) -> map.merge("b", 1, Integer::sum)))
+        assertThatThrownBy(() -> map.compute("b", (key, value) -> inThread(() -> map.put("b", 1))
+                        .thenApply(former -> 2)
+                        .join()))
                 .isInstanceOf(NotDoneException.class);
         assertThat(map.merge("a", 1, Integer::sum)).isOne();
         mayReturn.countDown();
