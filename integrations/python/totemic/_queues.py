@@ -63,7 +63,7 @@ class Queue(State):
     ) -> bool:
         """Adds a job, which is due after `delay` seconds, or `at` a time. Returns False if a job with this id exists.
 
-        With `replace`, the job takes the place of that one instead, or follows it if it is running.
+        A dead job gives way. With `replace`, the job also takes the place of one that waits, or follows one that runs.
         """
         fields = {"value": to_wire(value), "delaySeconds": math.ceil(delay)}
         if id is not None:

@@ -21,7 +21,10 @@ public final class QueueSettings<T> {
     /** 64 MiB. */
     public static final long LIMIT_BYTES = 64L * 1024 * 1024;
 
-    private static final long LIMIT_MOST_BYTES = 1024L * 1024 * 1024;
+    /** 1 GiB. */
+    @InternalApi
+    public static final long LIMIT_MOST_BYTES = 1024L * 1024 * 1024;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Function<TotemicNode, PayloadCodec<T>> codec;
@@ -58,7 +61,7 @@ public final class QueueSettings<T> {
 
     /**
      * A copy with another size beyond which this node's new jobs fail as {@code FULL}. A job counts its encoded value
-     * and about 280 bytes, also while it is dead.
+     * and about 280 bytes. Dead jobs count only as far as they exceed this size themselves.
      *
      * @throws IllegalArgumentException unless it is 1 byte to 1 GiB
      */

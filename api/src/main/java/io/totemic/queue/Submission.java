@@ -6,13 +6,13 @@ package io.totemic.queue;
 
 /** What {@link WorkQueue#submit} or {@link WorkQueue#resubmit} has found under the id of its job. */
 public enum Submission {
-    /** No job had the id, so the new one was added. */
+    /** The id was free, so the new one was added. */
     ADDED,
     /** A job waits for its time, for a free slot, or for its next attempt. */
     WAITING,
     /** A handler has a job. That handler may have read its data before this call. */
     RUNNING,
-    /** A job is dead. */
+    /** A job is dead. {@code submit} says so only if that job has kept the new one out, as beside an older node. */
     DEAD,
     /** The id is that of a repeated job. */
     REPEATED

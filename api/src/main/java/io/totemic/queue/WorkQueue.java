@@ -55,7 +55,7 @@ public interface WorkQueue<T> extends AutoCloseable {
      * Adds a job with an id of 1 to 200 characters that does not begin with a colon.
      *
      * @return false if nothing was changed, because a job with this id exists. The id is free again once that job is
-     *     acknowledged or cancelled.
+     *     acknowledged, cancelled or dead. A new job takes the place of the dead one.
      */
     CompletionStage<Boolean> put(String id, T value);
 
@@ -68,7 +68,7 @@ public interface WorkQueue<T> extends AutoCloseable {
     /** Like {@link #put(String, Object, Due)}, but waits. */
     boolean putAndWait(String id, T value, Due due);
 
-    /** Like {@link #put(String, Object)}, but tells in which state a job with this id is. That job is not changed. */
+    /** Like {@link #put(String, Object)}, but tells in which state the job is that has kept this one out. */
     CompletionStage<Submission> submit(String id, T value);
 
     /** Like {@link #submit(String, Object)}, but waits. */

@@ -8,6 +8,7 @@ import io.totemic.async.Hindrance;
 import io.totemic.client.wire.Answer;
 import io.totemic.client.wire.Call;
 import io.totemic.client.wire.Limits;
+import io.totemic.client.wire.RealTimeTransport;
 import io.totemic.map.Subscription;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueStore;
@@ -31,9 +32,32 @@ final class ClientQueue implements QueueStore {
     private static final int PAGE_BYTES = 128 * 1024;
 
     /** What the consumers of all queues of a client share. */
-    record Shared(Semaphore room, AtomicLong lastNumber) {
+    record Shared(Semaphore room, AtomicLong lastNumber, KeepAlive keepAlive) {
         Shared() {
-            this(new Semaphore(Limits.CONSUMERS_IN_SESSION_MAX), new AtomicLong());
+            this(new Semaphore(Limits.CONSUMERS_IN_SESSION_MAX), new AtomicLong(), new KeepAlive());
+        }
+    }
+
+    /** All other threads of a client are daemons, so a worker would end with its {@code main} method. */
+    static final class KeepAlive {
+        private int consumers;
+        private CompletableFuture<Void> none;
+
+        synchronized void until(final CompletableFuture<Void> over) {
+            if (consumers == 0) {
+                none = new CompletableFuture<>();
+                final Thread thread = new Thread(none::join, "totemic-client-consumers");
+                thread.setDaemon(false);
+                thread.start();
+            }
+            consumers++;
+            final var unused = over.thenRun(this::onOver);
+        }
+
+        private synchronized void onOver() {
+            if (--consumers == 0) {
+                none.complete(null);
+            }
         }
     }
 
@@ -163,6 +187,9 @@ final class ClientQueue implements QueueStore {
             consumers.remove(consumer);
             shared.room.release();
         });
+        if (calls.loop.transport instanceof RealTimeTransport) {
+            shared.keepAlive.until(consumer.over);
+        }
         calls.loop.run(() -> {
             consumers.add(consumer);
             if (isClosed()) {

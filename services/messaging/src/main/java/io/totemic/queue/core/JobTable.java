@@ -18,7 +18,7 @@ import org.pcollections.TreePSet;
 public final class JobTable {
 
     public static final JobTable EMPTY =
-            new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), Subsets.NONE, 0, Padding.NONE);
+            new JobTable(TreePMap.empty(), new EnumMap<>(Phase.class), Subsets.NONE, 0, 0, Padding.NONE);
 
     private static final TreePSet<StoredJob> NO_JOBS = TreePSet.empty(StoredJob.BY_RANK);
 
@@ -54,6 +54,7 @@ public final class JobTable {
     private final EnumMap<Phase, TreePSet<StoredJob>> byPhase;
     private final Subsets subsets;
     private final long bytes;
+    private final long deadBytes;
     private final Padding padding;
 
     private JobTable(
@@ -61,11 +62,13 @@ public final class JobTable {
             final EnumMap<Phase, TreePSet<StoredJob>> byPhase,
             final Subsets subsets,
             final long bytes,
+            final long deadBytes,
             final Padding padding) {
         this.byId = byId;
         this.byPhase = byPhase;
         this.subsets = subsets;
         this.bytes = bytes;
+        this.deadBytes = deadBytes;
         this.padding = padding;
     }
 
@@ -119,6 +122,15 @@ public final class JobTable {
         return bytes;
     }
 
+    /** The part of {@link #bytes} that dead jobs take. */
+    public long deadBytes() {
+        return deadBytes;
+    }
+
+    private static long deadBytesOf(final StoredJob job) {
+        return job != null && job.phase().isDead() ? job.bytes() : 0;
+    }
+
     public Padding padding() {
         return padding;
     }
@@ -152,6 +164,7 @@ public final class JobTable {
             inPhases += jobs.size();
         }
         Invariants.check(inPhases == nextById.size(), "each job must be in exactly one phase");
-        return new JobTable(nextById, next, subsets.replace(before, after), nextBytes, nextPadding);
+        final long nextDeadBytes = deadBytes - deadBytesOf(before) + deadBytesOf(after);
+        return new JobTable(nextById, next, subsets.replace(before, after), nextBytes, nextDeadBytes, nextPadding);
     }
 }

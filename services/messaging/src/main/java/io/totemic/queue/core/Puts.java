@@ -45,6 +45,21 @@ final class Puts {
                 step.place, before == null || !step.isSecondEdition() ? Submission.ADDED : stateOf(before));
     }
 
+    /** Another put may have come first, and its job must stay. */
+    static QueueResult putOverDead(final Step step, final QueueCommand.Put put) {
+        final JobTable withDead = step.jobs;
+        final StoredJob found =
+                put.job().id() == null ? null : step.job(put.job().id());
+        if (found != null && found.phase().isDead()) {
+            step.drop(found.id());
+        }
+        final QueueResult result = put(step, put);
+        if (result instanceof QueueResult.Full) {
+            step.jobs = withDead;
+        }
+        return result;
+    }
+
     private static Submission stateOf(final StoredJob job) {
         if (job.repetition() != null) {
             return Submission.REPEATED;

@@ -4,11 +4,14 @@
  */
 package io.totemic.queue.core;
 
+import io.totemic.protocol.Capability;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
+import io.totemic.replicated.engine.core.Demanding;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What the replicas of a queue apply in one order. */
 public sealed interface QueueCommand {
@@ -19,6 +22,14 @@ public sealed interface QueueCommand {
      * @param sentMs the sender's wall clock, on which nothing depends but what a handler is told
      */
     record Put(NewJob job, long limitBytes, int spareTicks, long sentMs) implements QueueCommand {}
+
+    /** The same, but a dead job that has the id gives way. */
+    record PutOverDead(Put put) implements QueueCommand, Demanding {
+        @Override
+        public boolean isReadableWith(final Predicate<Capability> ringHas) {
+            return ringHas.test(Capability.RELEASE_0_7);
+        }
+    }
 
     record Cancel(String id) implements QueueCommand {}
 

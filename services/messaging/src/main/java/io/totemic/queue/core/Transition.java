@@ -49,6 +49,7 @@ import org.pcollections.TreePMap;
  * UNDATED  * the clocks have told the time         DEAD or EXPIRING
  * EXPIRING * a majority of clocks has passed it    (none)
  * dead       retry                                 READY
+ * dead       put over a dead job                   as after a put
  * any        cancel                                (none)
  * </pre>
  *
@@ -68,6 +69,8 @@ public final class Transition {
     public QueueResult apply(final QueueCommand command, final GroupMember sender) {
         if (command instanceof QueueCommand.Put put) {
             return Puts.put(step, put);
+        } else if (command instanceof QueueCommand.PutOverDead over) {
+            return Puts.putOverDead(step, over.put());
         } else if (command instanceof QueueCommand.Settle settle) {
             final List<Boolean> each = new ArrayList<>();
             settle.settlements().forEach(settlement -> each.add(Claims.settle(step, settlement)));

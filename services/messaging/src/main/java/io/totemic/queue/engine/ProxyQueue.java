@@ -70,6 +70,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     private final Set<GuestConsumer> ofGuests = ConcurrentHashMap.newKeySet();
     private final QueueEngine.Choices<?> settings;
+    private final StateLimit ownLimit;
     private final QueueMachine machine;
     private final InstantSource clock;
     private final Duration timeout;
@@ -90,16 +91,13 @@ public final class ProxyQueue implements QueueStore, OpenState {
         clock = settings.clock().orElseGet(() -> services.resources().wallClock());
         this.settings = settings;
         timeout = settings.timeout();
-        machine = new QueueMachine(
-                new StateLimit(
-                        services.budget(),
-                        group,
-                        settings.limitBytes(),
-                        "queue",
-                        "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND),
-                new ShownValues(),
-                new LongRuns(),
-                clock);
+        ownLimit = new StateLimit(
+                services.budget(),
+                group,
+                settings.limitBytes(),
+                "queue",
+                "QueueSettings.withLimitBytes, or " + StateLimits.COMMAND);
+        machine = new QueueMachine(this::limit, new ShownValues(), new LongRuns(), clock);
         final var codecs = ReplicationSettings.of(QueueCodecs.COMMANDS, new QueueStateCodec());
         replica = new ReplicatedService<>(
                 node,
@@ -213,13 +211,26 @@ public final class ProxyQueue implements QueueStore, OpenState {
                 StoredJob.OVERHEAD_BYTES + job.value().length(),
                 job.delayS() > 0,
                 (state, spareTicks) ->
-                        new QueueCommand.Put(job, limit().forWrite(machine.uncountedBytes(state)), spareTicks, sentMs),
+                        commandOf(new QueueCommand.Put(job, machine.limitForPut(state), spareTicks, sentMs), state),
                 guest);
+    }
+
+    /** Only a put that meets a dead job needs the command that release 0.6 can neither apply nor replay. */
+    private QueueCommand commandOf(final QueueCommand.Put put, final QueueState state) {
+        final StoredJob found = put.job().id() == null
+                ? null
+                : state.jobs().byId().get(put.job().id());
+        if (found == null || !found.phase().isDead() || put.job().replaces()) {
+            return put;
+        }
+        final var overDead = new QueueCommand.PutOverDead(put);
+        return overDead.isReadableWith(replica.latest().orElseThrow().capabilities()::has) ? overDead : put;
     }
 
     private Placed placeOf(final QueueResult result) {
         if (result instanceof QueueResult.Full full) {
-            throw new NotDoneException(Reason.FULL, limit().onFull(full.bytes()));
+            final QueueState state = replica.latest().orElseThrow().view().state();
+            throw new NotDoneException(Reason.FULL, limit().onFull(full.bytes() - machine.bytesSetAside(state)));
         }
         if (result instanceof QueueResult.Added added) {
             return new Placed(added.place(), added.found());
@@ -362,8 +373,9 @@ public final class ProxyQueue implements QueueStore, OpenState {
         return StateLimits.ofBytes(replica.latest().map(Observation::limitBytes).orElse(0L));
     }
 
+    /** The replica may ask before the constructor has returned. */
     private StateLimit limit() {
-        return machine.limit().unlessStored(limits().bytes());
+        return replica == null ? ownLimit : ownLimit.unlessStored(limits().bytes());
     }
 
     @Override

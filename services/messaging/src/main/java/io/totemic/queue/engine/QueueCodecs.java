@@ -50,6 +50,7 @@ import java.util.Objects;
  * 8 clock     instant i64, majority i32
  * 9 plan      list of: id text, rank i64, instant i64
  * 10 tick     number i64
+ * 11 put over a dead job, with the fields of a put
  *
  * 1 added     place
  * 2 full      bytes i64
@@ -88,6 +89,7 @@ final class QueueCodecs {
     private static final int CLOCK = 8;
     private static final int PLAN = 9;
     private static final int TICK = 10;
+    private static final int PUT_OVER_DEAD = 11;
     private static final int ADDED = 1;
     private static final int FULL = 2;
     private static final int ACCEPTED = 3;
@@ -117,6 +119,9 @@ final class QueueCodecs {
         if (command instanceof QueueCommand.Put put) {
             out.write(PUT);
             writePut(put, out);
+        } else if (command instanceof QueueCommand.PutOverDead over) {
+            out.write(PUT_OVER_DEAD);
+            writePut(over.put(), out);
         } else if (command instanceof QueueCommand.Cancel cancel) {
             out.write(CANCEL);
             out.writeUTF(cancel.id());
@@ -152,6 +157,7 @@ final class QueueCodecs {
     private static QueueCommand readCommand(final DataInputStream in) throws IOException {
         return switch (in.readUnsignedByte()) {
             case PUT -> readPut(in);
+            case PUT_OVER_DEAD -> new QueueCommand.PutOverDead(readPut(in));
             case CANCEL -> new QueueCommand.Cancel(in.readUTF());
             case RETRY -> new QueueCommand.Retry(in.readUTF());
             case OFFER -> readOffer(in);
@@ -186,7 +192,7 @@ final class QueueCodecs {
         }
     }
 
-    private static QueueCommand readPut(final DataInputStream in) throws IOException {
+    private static QueueCommand.Put readPut(final DataInputStream in) throws IOException {
         final NewJob basic = new NewJob(
                 readOptional(in),
                 readBytes(in),

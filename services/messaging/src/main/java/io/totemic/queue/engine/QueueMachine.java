@@ -8,6 +8,7 @@ import io.totemic.memory.Footprint;
 import io.totemic.memory.StateLimit;
 import io.totemic.messaging.ShownValues;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.queue.QueueSettings;
 import io.totemic.queue.core.JobTable;
 import io.totemic.queue.core.NewNumbers;
 import io.totemic.queue.core.QueueCommand;
@@ -28,11 +29,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** {@link QueueState} as a replicated state machine. Only operators need the last three fields. */
-record QueueMachine(StateLimit limit, ShownValues values, LongRuns longRuns, InstantSource clock)
+record QueueMachine(Supplier<StateLimit> limit, ShownValues values, LongRuns longRuns, InstantSource clock)
         implements GrantingMachine,
                 HostingMachine<QueueState, QueueCommand, QueueResult>,
                 TimedMachine<QueueState, QueueCommand, QueueResult> {
@@ -129,13 +131,25 @@ record QueueMachine(StateLimit limit, ShownValues values, LongRuns longRuns, Ins
         return new Footprint(
                 WHEN_FULL,
                 jobs.bytes() + uncountedBytes(state),
-                jobs.bytes(),
-                limit.ownBytes(),
+                jobs.bytes() - bytesSetAside(state),
+                limit.get().ownBytes(),
                 jobs.byId().size());
     }
 
-    long uncountedBytes(final QueueState state) {
-        return state.consumerBytes() + limit.budget().bytesOf(state.jobs().padding());
+    /** Dead jobs have as much room again as the limit, so that they do not keep new jobs out. */
+    long bytesSetAside(final QueueState state) {
+        final long limitBytes = limit.get().ownBytes();
+        return Math.min(state.jobs().deadBytes(), Math.min(limitBytes, QueueSettings.LIMIT_MOST_BYTES - limitBytes));
+    }
+
+    /** The size up to which the next put may let all jobs grow. The budget counts the dead ones too. */
+    long limitForPut(final QueueState state) {
+        final long asideBytes = bytesSetAside(state);
+        return limit.get().forWrite(uncountedBytes(state) + asideBytes) + asideBytes;
+    }
+
+    private long uncountedBytes(final QueueState state) {
+        return state.consumerBytes() + limit.get().budget().bytesOf(state.jobs().padding());
     }
 
     @Override

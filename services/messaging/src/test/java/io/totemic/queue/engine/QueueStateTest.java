@@ -41,7 +41,7 @@ final class QueueStateTest {
     private static final long LIMIT_BYTES = 4_000;
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final QueueMachine MACHINE =
-            new QueueMachine(null, new ShownValues(), new LongRuns(), InstantSource.fixed(Instant.EPOCH));
+            new QueueMachine(() -> null, new ShownValues(), new LongRuns(), InstantSource.fixed(Instant.EPOCH));
 
     /** Logs are replayed by later builds, so the checksum pins the rules together with the bytes. */
     @Test

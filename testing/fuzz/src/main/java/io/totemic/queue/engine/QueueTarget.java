@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class QueueTarget implements FuzzTarget {
 
     private static final QueueMachine MACHINE =
-            new QueueMachine(null, new ShownValues(), new LongRuns(), InstantSource.fixed(Instant.EPOCH));
+            new QueueMachine(() -> null, new ShownValues(), new LongRuns(), InstantSource.fixed(Instant.EPOCH));
     private static final QueueStateCodec STATES = new QueueStateCodec();
     private static final GroupMember SENDER = new GroupMember(NodeId.of(1), 1);
     private static final Place PLACE = new Place(1, 1);

@@ -8,11 +8,17 @@ import static io.totemic.simulation.queues.Workshop.MINUTE;
 import static io.totemic.simulation.queues.Workshop.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.map.Subscription;
+import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Capability;
+import io.totemic.protocol.NodeId;
 import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Schedule;
+import io.totemic.queue.Submission;
 import io.totemic.queue.WorkQueue;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
+import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.StateType;
 import java.io.IOException;
@@ -22,6 +28,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +92,57 @@ final class DefaultRulesTest {
 
         assertThat(done).hasToString("[2030-06-01T02:00:00Z]");
         assertThat(shop.dead()).isEmpty();
+    }
+
+    private void bury(final WorkQueue<String> queue, final String id, final String value) {
+        final Subscription consumer = queue.consume(1, job -> {
+            throw new DoNotRetryException("no such address");
+        });
+        shop.await(queue.put(id, value));
+        shop.run(SECOND);
+        consumer.close();
+        shop.run(SECOND);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldLetOnlyOneOfTwoPutsTakeTheIdOfADeadJob(final SimulatedCluster cluster) {
+        final WorkQueue<String> queue = open(cluster);
+        bury(queue, "mail", "wrong");
+
+        final List<CompletionStage<Boolean>> puts = List.of(queue.put("mail", "0"), queue.put("mail", "1"));
+
+        assertThat(puts).map(shop::await).containsExactly(true, false);
+        cluster.kill(1, 2, 3).restart(1, 2, 3).awaitOneRing();
+        final List<String> values = new ArrayList<>();
+        shop.on(2).consume(1, job -> values.add(job.value()));
+        assertThat(shop.dead()).isEmpty();
+        shop.run(SECOND.multipliedBy(5));
+        assertThat(values).containsExactly("0");
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void shouldKeepADeadJobBesideANodeThatCannotReplaceIt(final SimulatedCluster cluster) {
+        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
+        final WorkQueue<String> queue = open(cluster.act(new Action.Build(NodeId.of(3), older)));
+        bury(queue, "mail", "wrong");
+
+        assertThat(shop.await(queue.submit("mail", "right"))).isEqualTo(Submission.DEAD);
+    }
+
+    @SimulatedTest(nodes = 1, seeds = 2)
+    void shouldGiveDeadJobsRoomOfTheirOwn(final SimulatedCluster cluster) {
+        final WorkQueue<String> queue = open(cluster);
+        final String large = "x".repeat(40_000);
+        shop.await(queue.setLimitBytes(100_000));
+        bury(queue, "a", large);
+        bury(queue, "b", large);
+
+        shop.await(queue.put(large));
+        shop.await(queue.put(large));
+
+        final String refusal = shop.await(queue.put(large).handle((place, failure) -> String.valueOf(failure)));
+        assertThat(refusal).contains("FULL", "its limit is 100000");
+        assertThat(shop.dead()).hasSize(2);
     }
 
     @SimulatedTest(nodes = 1, seeds = 2)

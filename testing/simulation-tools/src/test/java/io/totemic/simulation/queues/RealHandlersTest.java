@@ -379,11 +379,10 @@ final class RealHandlersTest {
         found.add(shop.await(queue.resubmit("sync", "f")));
         assertThat(values).containsExactly("sync c");
         shop.run(SECOND.multipliedBy(3));
-        found.add(shop.await(queue.submit("sync", "g")));
         found.add(shop.await(queue.resubmit("sync", "h")));
         shop.run(SECOND);
 
-        assertThat(found).hasToString("[ADDED, WAITING, WAITING, RUNNING, RUNNING, RUNNING, DEAD, DEAD]");
+        assertThat(found).hasToString("[ADDED, WAITING, WAITING, RUNNING, RUNNING, RUNNING, DEAD]");
         assertThat(values).containsExactly("sync c", "sync f", "sync h");
         final CompletionStage<Void> drained = consumer.closeAsync();
         assertThat(drained).isNotDone();

@@ -98,7 +98,6 @@ final class SimulatedQueueTest {
         cluster.runFor(Duration.ofSeconds(12));
 
         assertThat(await(first.dead("a"))).hasToString("[b, dead after 5 attempts: java.io.IOException: no route]");
-        assertThat(await(first.put("a", "again"))).isFalse();
         broken.close();
         second.consume(1, delivered::add);
         assertThat(List.of(await(first.cancel("b")), await(first.retry("b")), await(first.retry("a"))))
