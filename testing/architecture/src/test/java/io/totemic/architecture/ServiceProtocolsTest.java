@@ -65,6 +65,8 @@ final class ServiceProtocolsTest {
                 .containsExactlyInAnyOrder(
                         "FileRead",
                         "FileDue",
+                        "NameJudged",
+                        "NameDue",
                         "NotJoined",
                         "ForClient",
                         "Attach",
