@@ -48,11 +48,12 @@ class Change:
     def expecting(self, expected: Entry | None) -> Change:
         """The same change, on condition that the entry is still `expected`. None expects no entry."""
         require(expected is None or hasattr(expected, "version"), "expected", expected, "an Entry from entry(key)")
+        if "ifExists" in self._fields or "ifVersion" in self._fields:
+            raise ValueError(f"the change of {self.key!r} has a condition already: give it only one")
         return self._with({"ifExists": False} if expected is None else {"ifVersion": expected.version})
 
     def _with(self, condition: Json) -> Change:
-        fields = {name: each for name, each in self._fields.items() if name not in ("ifExists", "ifVersion")}
-        return Change(self.key, {**fields, **condition})
+        return Change(self.key, {**self._fields, **condition})
 
     def _to_wire(self) -> Json:
         return {"key": to_wire(self.key), **self._fields}
