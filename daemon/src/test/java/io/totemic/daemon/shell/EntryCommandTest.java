@@ -64,6 +64,19 @@ final class EntryCommandTest {
     }
 
     @Test
+    void shouldRespectTheTypesOfAMap() throws Exception {
+        final Map<String, Long> visits =
+                shell.client.map("visits", String.class, Long.class).asMap();
+        visits.put("home", 1L);
+        shell.client.map("accounts", Long.class, String.class).asMap().put(7L, "ada");
+
+        assertThat(shell.run("data put visits help 5").status()).isZero();
+        assertThat(shell.run("data put visits home many").errors()).contains("holds whole numbers");
+        assertThat(visits).isEqualTo(Map.of("home", 1L, "help", 5L));
+        assertThat(shell.run("data get accounts 7").errors()).contains("a key of the type Long");
+    }
+
+    @Test
     void shouldWatchUntilTheMapIsDestroyed() throws Exception {
         shell.client.map("hosts", String.class, Long.class).asMap().put("web/1", 1L);
         final Process watch = shell.start("data watch --prefix hosts web/");
