@@ -83,8 +83,8 @@ final class Batches<K, V> {
             if (isSuperseded(entry.bytes(), state)) {
                 return null;
             }
-            return codec.rewrite(
-                    EncodedKey.exactly(entry.bytes()), entry.stored(), function.apply(entry), Lifetime.FOREVER);
+            final V value = RunningFunctions.on(codec, entry.bytes(), function).apply(entry);
+            return codec.rewrite(EncodedKey.exactly(entry.bytes()), entry.stored(), value, Lifetime.FOREVER);
         });
     }
 
@@ -118,9 +118,7 @@ final class Batches<K, V> {
     /** Null to leave the entry as it is. */
     private Change changeOf(final Bytes key, final Stored stored, final Function<StoredEntry<K, V>, Change> function) {
         try {
-            return stored == null
-                    ? null
-                    : RunningFunctions.on(codec, key, function).apply(new StoredEntry<>(map, codec, key, stored));
+            return stored == null ? null : function.apply(new StoredEntry<>(map, codec, key, stored));
         } catch (final UnreadableMessageException e) {
             unreadable = unreadable == null ? e : unreadable;
             return null;

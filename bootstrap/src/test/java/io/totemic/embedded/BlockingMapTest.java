@@ -232,9 +232,10 @@ final class BlockingMapTest {
         }));
         Uninterruptibles.awaitUninterruptibly(isInside);
 
-        assertThatThrownBy(() -> map.compute("b", (key, value) -> inThread(() -> map.put("b", 1))
-                        .thenApply(former -> 2)
-                        .join()))
+        assertThatThrownBy(() ->
+                        map.compute("b", (key, value) -> inThread(() -> map.put("b", value == null ? 1 : value + 1))
+                                .thenApply(former -> 2)
+                                .join()))
                 .isInstanceOf(NotDoneException.class);
         assertThat(map.merge("a", 1, Integer::sum)).isOne();
         mayReturn.countDown();
