@@ -8,7 +8,6 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Declaration;
 import io.totemic.queue.data.RetryPolicy;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -25,10 +24,10 @@ public final class ScheduleGuard {
     static final long NUMBER = Long.MAX_VALUE - 1;
 
     /** A guard lets a job go when its run has waited for so many ticks. */
-    static final long KEPT_TICKS = Duration.ofDays(7).toSeconds();
+    static final long KEPT_TICKS = 7 * 24 * 3_600;
 
     /** After a long stop of all instances, the one that declares the job may start later than this one. */
-    static final long GRACE_TICKS = Duration.ofHours(1).toSeconds();
+    static final long GRACE_TICKS = 3_600;
 
     private final Suspensions suspensions;
     private final Consumer<QueueCommand> announce;
