@@ -3,7 +3,6 @@ totemic:
   peers: ["127.0.0.1:5401", "127.0.0.1:5402", "127.0.0.1:5403"]
   key-file: authkey
   state-directory: ${user.home}/totemic-tutorial/shop-${totemic.node-id}
-  repeated-jobs.retry-for: 6h
 
 server:
   address: 127.0.0.1

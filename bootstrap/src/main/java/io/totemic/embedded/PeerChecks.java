@@ -26,7 +26,7 @@ final class PeerChecks {
 
     private PeerChecks() {}
 
-    /** With the peers of a laptop in the code and the nodelist of production in a file, each instance would be alone. */
+    /** With a laptop's peers in the code and the real nodelist in a file, each instance would be alone. */
     static void refuseOtherNodelist(final Map<Integer, String> peers, final ConfigValue nodelist) {
         final List<ConfigValue> nodes = nodelist instanceof ConfigList list ? list : List.of(nodelist);
         final boolean isAmongPeers = nodes.stream()

@@ -395,9 +395,9 @@ public record TotemicProperties(
      *
      * @param enabled Whether this instance consumes; true by default.
      * @param slots How many jobs it handles at a time; by default 1, or one for each repeated job.
-     * @param maxAttempts After how many attempts a job is dead; 5 by default.
+     * @param maxAttempts After how many attempts a job is dead; by default 154, which last a day.
      * @param firstBackoff The pause after the first failure of a job, which doubles with each one; 1 s by default.
-     * @param maxBackoff The longest such pause; a minute by default.
+     * @param maxBackoff The longest such pause; by default ten minutes, or one with max-attempts or retry-for.
      * @param timeLimit After how long a handler is taken for hung; by default never.
      * @param pauseAfterLoss How long the jobs of a lost node wait for its return; a minute by default.
      * @param keepDead After how long a dead job is removed; by default never.
