@@ -1,5 +1,4 @@
 shop.report-cron: "0 0 2 * * *"
-totemic.repeated-jobs.retry-for: 6h
 spring:
   application.name: shop
   main.banner-mode: "off"
