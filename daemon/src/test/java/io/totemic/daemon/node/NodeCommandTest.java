@@ -118,8 +118,8 @@ final class NodeCommandTest {
                         0,
                         config + ":18: service: the section has no effect: obsolete; there are no plugins to load, and"
                                 + " Pacemaker is started by itself\n" + config
-                                + ": system.state_dir is not set. The package uses /var/lib/totemic; without it, a start"
-                                + " needs that key or STATE_DIRECTORY\n" + config
+                                + ": system.state_dir is not set. The package uses /var/lib/totemic;"
+                                + " without it, a start needs that key or STATE_DIRECTORY\n" + config
                                 + ": can be started as node 2 of 2\n",
                         ""));
         assertThat(check(config).err()).contains("select one with --node-id: 1 (127.0.0.1), 2 (127.0.0.2)");
