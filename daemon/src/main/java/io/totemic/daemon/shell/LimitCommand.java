@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.budget.Fill;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
+import io.totemic.client.wire.Call;
 import io.totemic.client.wire.StateName;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.replicated.StateLimits;
@@ -75,6 +76,10 @@ public final class LimitCommand extends EntryCommand {
                     events == null ? KEPT : amountOf("--events", events.toString(), "1000", text -> text.getLong("it")),
                     age == null ? KEPT : amountOf("--age", age, "7d", text -> text.getDuration("it", TimeUnit.SECONDS)),
                     isLossless);
+        }
+        if (wanted != null) {
+            // The call refuses limits that this kind of state cannot have, which is a mistake in the options.
+            final var unused = new Call.SetLimits(state, false, null, wanted);
         }
         return super.prepare(builder);
     }
