@@ -30,6 +30,7 @@ import java.util.function.Consumer;
  */
 public final class Closing {
     private static final Duration DRAINED_WITHIN = Duration.ofSeconds(1);
+    private static final Duration LEFT_WITHIN = Duration.ofSeconds(1);
     private static final Duration ASKED_AGAIN_AFTER = Duration.ofMillis(250);
     private static final String UNCONFIRMED = "not all nodes have confirmed in time that they have erased it";
 
@@ -91,9 +92,22 @@ public final class Closing {
         // The replica may have started only after the service was closed.
         announce.run();
         final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
-        final var unused = depart.gone().whenComplete((done, failure) -> replica.soon(Task.STOP));
+        final var unused = depart.gone().whenComplete((done, failure) -> replica.soon(Task.LEAVE));
         replica.tell(new OfNode<>(depart));
         return true;
+    }
+
+    /**
+     * The entries and claims of this node end with its leave, so a caller who has waited for the close must not find
+     * them. A lock table stops first, so that its holders hear of the end before others get their locks.
+     */
+    void leave(final boolean isBeforeStop) {
+        if (isBeforeStop) {
+            replica.tell(new ReplicaSignal.Leave<>(() -> replica.soon(Task.STOP)));
+            replica.later(Task.STOP, LEFT_WITHIN);
+        } else {
+            onHandedOver();
+        }
     }
 
     void onHandedOver() {

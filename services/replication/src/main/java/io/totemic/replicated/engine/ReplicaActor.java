@@ -114,6 +114,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private boolean hasChanged;
     private boolean isMember;
+    private boolean hasLeft;
 
     private Capabilities capabilities = Capabilities.NONE;
 
@@ -271,6 +272,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                 reads.onFenced(fenced);
             } else if (message instanceof Probe<S, C, R> probe) {
                 probe.answer().run();
+            } else if (message instanceof ReplicaSignal.Leave<S, C, R> leave) {
+                hasLeft = true;
+                group.leave().whenComplete((done, failure) -> leave.onLeft().run());
+            }
+            if (hasLeft) {
+                return this;
             }
             if (ended.isEmpty()) {
                 onInput(message);

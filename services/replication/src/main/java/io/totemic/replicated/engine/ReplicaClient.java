@@ -99,6 +99,7 @@ public final class ReplicaClient<S, C, R> {
         GUESTS,
         DESTROY,
         END_DRAINING,
+        LEAVE,
         STOP
     }
 
@@ -410,6 +411,7 @@ public final class ReplicaClient<S, C, R> {
                 case GUESTS -> reception.onDue();
                 case DESTROY -> closing.askToDestroy();
                 case END_DRAINING -> closing.onDrainingOver();
+                case LEAVE -> closing.leave(type.hasSessions() && isServing());
                 case STOP -> closing.onHandedOver();
             }
         }

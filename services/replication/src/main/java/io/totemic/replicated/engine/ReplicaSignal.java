@@ -40,6 +40,9 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
         record Item<C>(long call, C command, LockScope scope, Optional<Spacers<C>> spacers, boolean isWrite) {}
     }
 
+    /** The replica is about to stop. It leaves its group, and runs {@code onLeft} when that is ordered. */
+    record Leave<S, C, R>(Runnable onLeft) implements ReplicaSignal<S, C, R> {}
+
     /** The place of this export is known now. */
     record CutFixed<S, C, R>(ReplicaCommand.Export export) implements ReplicaSignal<S, C, R> {}
 

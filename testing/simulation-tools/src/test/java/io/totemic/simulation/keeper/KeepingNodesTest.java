@@ -102,7 +102,7 @@ final class KeepingNodesTest {
         assertThat(holders(cluster)).isEqualTo(before).hasSize(3);
     }
 
-    @SimulatedTest(seeds = 2)
+    @SimulatedTest(seeds = 4)
     void shouldEndEphemeralEntriesWithTheirHandleAndKeepTheRest(final SimulatedCluster cluster) {
         start(cluster);
         final ReplicatedMap<String, String> map = open(cluster, 1, DURABLE);
