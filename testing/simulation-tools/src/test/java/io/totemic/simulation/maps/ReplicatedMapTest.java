@@ -277,7 +277,10 @@ final class ReplicatedMapTest {
         final ReplicatedMap<String, Integer> map = on(2);
         final Map<String, CompletionStage<Optional<Place>>> answers = new TreeMap<>();
         for (final Write<String, Integer> each : ending) {
-            answers.put(each.key(), map.replace(each.key(), version, 1));
+            answers.put(
+                    each.key(),
+                    map.write(
+                            List.of(Write.put(each.key(), 1).ifVersion(version).withLifetime(Lifetime.FOREVER))));
             cluster.runFor(Duration.ofMillis(5));
         }
         cluster.runFor(A_WHILE);
