@@ -20,6 +20,7 @@ public class Leases {
                 totemic.pekko.lease.lease-operation-timeout = 60 s
                 totemic.cluster {
                   totem { cluster_name = leases, secauth = off }
+                  system { state_dir = state }
                   nodelist.node = [{ nodeid = 1, ring0_addr = "127.83.2.1" }]
                 }
                 """);

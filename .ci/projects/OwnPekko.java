@@ -30,6 +30,7 @@ public class OwnPekko {
                 totemic.node-id = 1
                 totemic.cluster {
                   totem { cluster_name = shop, secauth = off }
+                  system { state_dir = state }
                   totemic { silence = 900 }
                   nodelist.node = [{ nodeid = 1, ring0_addr = "127.83.2.2" }]
                 }
