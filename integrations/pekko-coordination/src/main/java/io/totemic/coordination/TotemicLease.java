@@ -11,7 +11,6 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
-import io.totemic.log.NodeLoggers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +26,6 @@ import org.apache.pekko.coordination.lease.LeaseException;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
-import org.slf4j.Logger;
 
 /**
  * A lease of Pekko that is a lock of Totemic. Select it by configuration: {@code use-lease = "totemic.pekko.lease"}.
@@ -38,6 +36,9 @@ import org.slf4j.Logger;
  *
  * <p>The lease of a singleton passes on only when its instance has ended, even if Pekko releases it earlier.
  *
+ * <p>A shard coordinator is always granted its lease, and never loses it, because it would take that for a shutdown
+ * and stop the shard region of its node for good. The leases of the shards protect the entities.
+ *
  * <p>If the Split Brain Resolver asks on a node that was outside the ring with quorum, and would remove nodes of that
  * ring, the node leaves the Pekko cluster instead.
  *
@@ -45,7 +46,6 @@ import org.slf4j.Logger;
  */
 public final class TotemicLease extends Lease {
 
-    private static final Logger LOG = NodeLoggers.get("totemic.PEKKO");
     private static final Pattern OF_SHARD_COORDINATOR =
             Pattern.compile(".*-singleton-.*/system/[^/]+/[^/]+Coordinator");
 
@@ -55,6 +55,7 @@ public final class TotemicLease extends Lease {
     private final Duration timeout;
     private final Optional<ResolverGuard> guard;
     private final Optional<LeasedSingleton> singleton;
+    private final boolean isOfShardCoordinator;
     private CompletableFuture<Boolean> acquiring;
 
     private Held held;
@@ -71,15 +72,11 @@ public final class TotemicLease extends Lease {
                 : Optional.empty();
         SingletonFinder.singletonOf(settings.leaseName())
                 .ifPresent(name -> shared.node().spawn(SingletonFinder.create(name), "totemic-singleton-finder"));
-        singleton = LeasedSingleton.of(system, settings.leaseName());
+        isOfShardCoordinator =
+                OF_SHARD_COORDINATOR.matcher(settings.leaseName()).matches();
+        singleton = isOfShardCoordinator ? Optional.empty() : LeasedSingleton.of(system, settings.leaseName());
         singleton.ifPresent(LeasedSingleton::stopWhenTheNodeLeaves);
         timeout = settings.timeoutSettings().getOperationTimeout();
-        if (OF_SHARD_COORDINATOR.matcher(settings.leaseName()).matches()) {
-            LOG.warn(
-                    "{}: a shard coordinator that loses its lease stops the shard region of its node for good; set"
-                            + " pekko.cluster.sharding.coordinator-singleton.use-lease = \"\"",
-                    settings.leaseName());
-        }
     }
 
     @Override
@@ -94,6 +91,9 @@ public final class TotemicLease extends Lease {
 
     @Override
     public CompletionStage<Boolean> acquire(final Consumer<Optional<Throwable>> leaseLostCallback) {
+        if (isOfShardCoordinator) {
+            return CompletableFuture.completedFuture(true);
+        }
         final CompletionStage<Boolean> answer = request(leaseLostCallback);
         return guard.isPresent() ? guard.get().screen(answer, this::release) : answer;
     }
@@ -215,6 +215,6 @@ public final class TotemicLease extends Lease {
 
     @Override
     public synchronized boolean checkLease() {
-        return held != null && held.isHeld();
+        return isOfShardCoordinator || (held != null && held.isHeld());
     }
 }

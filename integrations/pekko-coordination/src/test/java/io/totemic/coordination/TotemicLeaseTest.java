@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
+import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,22 @@ final class TotemicLeaseTest {
         assertThat(answer(waiting)).isFalse();
         assertThat(answer(ada.acquire())).isTrue();
         assertThat(ben.checkLease()).isFalse();
+    }
+
+    @Test
+    void shouldNeverBeLostByAShardCoordinator() {
+        final Lease lease = LeaseProvider.get(cluster.node(1).system())
+                .getLease("shop-singleton-pekko://shop/system/sharding/CartCoordinator", "totemic.pekko.lease", "Ada");
+        final CompletableFuture<Boolean> isLost = new CompletableFuture<>();
+        final CompletableFuture<Boolean> isOtherLost = new CompletableFuture<>();
+        assertThat(answer(lease.acquire(reason -> isLost.complete(true)))).isTrue();
+        assertThat(answer(ada.acquire(reason -> isOtherLost.complete(true)))).isTrue();
+
+        cluster.node(1).breakNode();
+
+        assertThat(answer(isOtherLost)).isTrue();
+        assertThat(lease.checkLease()).isTrue();
+        assertThat(isLost).isNotDone();
     }
 
     /** Regression: a node that failed told nobody, so its singletons ran on beside their successors. */
