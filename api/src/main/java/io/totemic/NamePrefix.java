@@ -16,6 +16,9 @@ public final class NamePrefix {
 
     public static final NamePrefix NONE = new NamePrefix("");
 
+    /** The key of the prefix in the configuration of a node. */
+    public static final String SETTING = "totemic.prefix";
+
     /** Begins a name outside the prefix. */
     private static final String OUTSIDE = "../";
 

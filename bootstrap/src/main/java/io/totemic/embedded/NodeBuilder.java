@@ -155,7 +155,7 @@ public final class NodeBuilder {
      */
     public NodeBuilder prefix(final String text) {
         final var unused = NamePrefix.of(text);
-        return set(NodeCoordinator.PREFIX, text);
+        return set(NamePrefix.SETTING, text);
     }
 
     /** Any other settings, with the keys of {@code reference.conf}. */

@@ -37,7 +37,6 @@ import java.util.function.Supplier;
 public final class NodeCoordinator implements Coordinator {
 
     static final String KEEP = "totemic.replicas.keep";
-    static final String PREFIX = "totemic.prefix";
 
     private final TotemicNode totemic;
     private final NamePrefix prefix;

@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Instrumentation;
+import io.totemic.NamePrefix;
 import io.totemic.NodeLifecycle;
 import io.totemic.NodeProbe;
 import io.totemic.TotemicNode;
@@ -104,6 +105,7 @@ public final class NodeStarter implements NodeLifecycle {
                 this::self, protocolActors, terminated, new SystemSide(system, new AtomicInteger()), resources);
         node.memberships().observeWith(this::watched);
         final Config config = system.settings().config();
+        resources.prefix(NamePrefix.of(config.getString(NamePrefix.SETTING)));
         if (config.hasPath(CLIENT_BUDGET)) {
             NodeServices.of(node).journal().host().limitClients(config.getBytes(CLIENT_BUDGET));
         }

@@ -40,7 +40,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /** Passes the requests of services and tools to the protocol actors of one node. */
 final class ServicesFacade implements NodeServices {
 
-    private static final String PREFIX = "totemic.prefix";
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final NodeRequests requests;
     private final QuorumFacade quorum;
@@ -60,7 +59,6 @@ final class ServicesFacade implements NodeServices {
         this.quorum = quorum;
         this.application = application;
         this.resources = resources;
-        resources.prefix(NamePrefix.of(application.system().settings().config().getString(PREFIX)));
     }
 
     /** The start of a real node begins. A simulated node has no sockets, and never gets here. */

@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation;
 
+import com.typesafe.config.Config;
+import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ApplicationSide;
@@ -92,7 +94,9 @@ final class NodeActors {
         resources.files().mount(node.replicaFiles());
         resources.snapshotThreads(tasks::runBeside);
         resources.headroom(new Headroom(HEAP_BYTES));
-        resources.budget().configure(system.shared().settings().config(), 0);
+        final Config settings = system.shared().settings().config();
+        resources.budget().configure(settings, 0);
+        resources.prefix(NamePrefix.of(settings.getString(NamePrefix.SETTING)));
         tasks.own(node, resources.registry());
         if (hasOwnSystem) {
             own = system.create(

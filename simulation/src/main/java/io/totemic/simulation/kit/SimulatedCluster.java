@@ -97,7 +97,7 @@ public final class SimulatedCluster {
         this.seed = seed;
         faults = new InjectedFaults(this, run.takeover());
         coordinators = new Coordinators(run);
-        prefix = NamePrefix.of(run.systemSettings().getString("totemic.prefix"));
+        prefix = NamePrefix.of(run.systemSettings().getString(NamePrefix.SETTING));
         all = nodes(IntStream.rangeClosed(1, nodes).toArray());
         random = new SplittableRandom(seed ^ SALT);
         onStarted.add(node -> run.resources(node).wallClock(wallClocks.of(node)));
