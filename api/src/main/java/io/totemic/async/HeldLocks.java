@@ -139,6 +139,11 @@ public final class HeldLocks {
         return unheld.isEmpty() ? write : write.alsoUnder(unheld);
     }
 
+    /** Whether the current thread has taken a lock, and has neither left it nor been told of its loss. */
+    public boolean isThreadUnderLock() {
+        return ofThread.get() != null;
+    }
+
     /** The key of a lock that the current thread has lost, and has neither left nor been told about. */
     public Optional<String> lostByThread() {
         final Set<OfThread> locks = ofThread.get();

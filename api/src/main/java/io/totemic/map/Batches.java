@@ -51,12 +51,13 @@ final class Batches<K, V> {
 
     void putAll(final Map<? extends K, ? extends V> entries) {
         counting(() -> {
+            final Consumer<EncodedWrites> send = batch -> write(map.guarded(call, batch));
             entries.forEach((key, value) -> {
                 final Write<K, V> write = Write.put(key, value);
                 final EncodedKey encoded = Refusals.encoded(() -> codec.key(write.key()));
-                add(encoded, Refusals.encoded(() -> codec.change(encoded, write)), this::write);
+                add(encoded, Refusals.encoded(() -> codec.change(encoded, write)), send);
             });
-            flush(this::write);
+            flush(send);
         });
     }
 

@@ -32,19 +32,23 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     private final Duration limit;
     private final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing;
 
+    private final boolean isFenced;
+
     /** Why this view cannot write; empty if it can. */
     private final Optional<String> readOnlyBecause;
 
     /** Each call ends within {@code limit}, and within the timeout of the map. */
     BlockingMap(final MapStore<K, V> store, final Duration limit) {
-        this(store, limit, UnaryOperator::identity, Optional.empty());
+        this(store, limit, UnaryOperator::identity, false, Optional.empty());
     }
 
     private BlockingMap(
             final MapStore<K, V> store,
             final Duration limit,
             final Supplier<UnaryOperator<BlockingCall<K, V>>> fencing,
+            final boolean isFenced,
             final Optional<String> readOnlyBecause) {
+        this.isFenced = isFenced;
         this.store = store;
         this.limit = limit;
         this.fencing = fencing;
@@ -53,12 +57,12 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     /** The same map, whose calls carry the fence that this gives for the calling thread. */
     BlockingMap<K, V> fencedBy(final Supplier<Fence> fence) {
-        return new BlockingMap<>(store, limit, new Fencing<K, V>(fence)::begin, readOnlyBecause);
+        return new BlockingMap<>(store, limit, new Fencing<K, V>(fence)::begin, true, readOnlyBecause);
     }
 
     /** The same map, which refuses all writes with this explanation. */
     BlockingMap<K, V> readOnly(final String why) {
-        return new BlockingMap<>(store, limit, fencing, Optional.of(why));
+        return new BlockingMap<>(store, limit, fencing, isFenced, Optional.of(why));
     }
 
     /** Begins a call that only reads. */
@@ -287,7 +291,14 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
     }
 
     private Stored swap(final BlockingCall<K, V> call, final EncodedWrites write) {
-        return BlockingCall.formerOf(call.write(write.wantingFormer()));
+        return BlockingCall.formerOf(call.write(guarded(call, write).wantingFormer()));
+    }
+
+    /** Plain puts under a lock keep unknown fields, as {@link Fencing} lets those of a fenced view do. */
+    EncodedWrites guarded(final BlockingCall<K, V> call, final EncodedWrites puts) {
+        return !isFenced && store.isCallerUnderLock()
+                ? call.completed(call.codec().checked(puts, true))
+                : puts;
     }
 
     private Optional<Stored> find(final BlockingCall<K, V> call, final Object key) {

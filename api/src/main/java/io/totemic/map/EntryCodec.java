@@ -137,17 +137,20 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
             encoded.add(key);
             changes.add(change(key, write));
         }
-        return checked(new EncodedWrites(changes, encoded, false, true));
+        return checked(new EncodedWrites(changes, encoded, false, true), false);
     }
 
-    /** Applies the rules for the changes that an application has put together. They are stricter with a fence. */
-    EncodedWrites checked(final EncodedWrites writes) {
-        final boolean isFenced = writes.fence() != null;
-        RepeatedKeys.refusalOf(writes.changes(), isFenced).ifPresent(why -> {
+    /**
+     * Applies the rules for the changes that an application has put together.
+     *
+     * @param isGuarded whether a lock or a fence guards them, so that each may rely on what its caller has read
+     */
+    EncodedWrites checked(final EncodedWrites writes, final boolean isGuarded) {
+        RepeatedKeys.refusalOf(writes.changes(), isGuarded).ifPresent(why -> {
             throw new NotDoneException(Reason.REFUSED, why);
         });
         return unknownFields()
-                .map(fields -> writes.with(writes.changes(), Rewrites.among(writes.changes(), fields, isFenced)))
+                .map(fields -> writes.with(writes.changes(), Rewrites.among(writes.changes(), fields, isGuarded)))
                 .orElse(writes);
     }
 
@@ -157,9 +160,18 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
                 key.bytes(),
                 write.condition(),
                 write.action(),
-                write.value() == null ? null : encode(values, write.value()),
+                write.value() == null ? null : bytesOf(write),
                 write.lifetime().ticks(),
                 write.lifetime().isWhileHere());
+    }
+
+    /** A value that was read and is written to a free key has moved or been copied, with all its fields. */
+    private Bytes bytesOf(final Write<K, V> put) {
+        final Bytes visible = encode(values, put.value());
+        return unknownFields()
+                .filter(fields -> put.condition().equals(Condition.ABSENT) && fields.haveBeenMet())
+                .map(fields -> Bytes.of(fields.carryOverFromOrigin(put.value(), visible.content())))
+                .orElse(visible);
     }
 
     static Change removal(final EncodedKey key) {

@@ -60,7 +60,7 @@ final class Fencing<K, V> {
             // A put under a lock often writes back what was read. A change with a condition has seen its entry.
             final boolean isBlind = writes.changes().stream()
                     .allMatch(change -> change.condition().equals(Condition.ANY));
-            return admitted(plain.write(isBlind ? completed(codec().checked(fenced)) : fenced));
+            return admitted(plain.write(isBlind ? completed(codec().checked(fenced, true)) : fenced));
         }
 
         @Override

@@ -61,6 +61,11 @@ public interface MapStore<K, V> {
     /** Empty until the store knows its node. */
     Optional<HeldLocks> heldLocks();
 
+    /** Whether the current thread holds a lock, so that its plain writes may rely on what it has read. */
+    default boolean isCallerUnderLock() {
+        return heldLocks().filter(HeldLocks::isThreadUnderLock).isPresent();
+    }
+
     /**
      * Begins a call of a thread that waits, for no longer than the timeout of the map and than {@code limit}.
      *

@@ -29,9 +29,9 @@ public final class RepeatedKeys {
     /**
      * Why these changes must not be made together; empty if they may.
      *
-     * @param isFenced whether the write carries a fencing token, and so relies on what was read under a lock
+     * @param isGuarded whether a lock or a fence guards the write, which then relies on what was read under it
      */
-    public static Optional<String> refusalOf(final List<Change> changes, final boolean isFenced) {
+    public static Optional<String> refusalOf(final List<Change> changes, final boolean isGuarded) {
         if (changes.size() < 2) {
             return Optional.empty();
         }
@@ -49,7 +49,7 @@ public final class RepeatedKeys {
             if (hasCondition) {
                 guarded.add(key);
             }
-            if ((isRepeated && hasCondition) || (putTwice.contains(key) && (isFenced || guarded.contains(key)))) {
+            if ((isRepeated && hasCondition) || (putTwice.contains(key) && (isGuarded || guarded.contains(key)))) {
                 return Optional.of("the write changes key " + textOf(key) + " twice, and the second change would not"
                         + " see the first: combine them into one change");
             }

@@ -30,7 +30,7 @@ public record Rewrites(List<Integer> indexes, UnknownFields<?> fields) {
      * The puts that rely on what their caller has read. Another process may have read a version. Without one, only a
      * value that was read here can have been changed and written back.
      */
-    static Rewrites among(final List<Change> changes, final UnknownFields<?> fields, final boolean isFenced) {
+    static Rewrites among(final List<Change> changes, final UnknownFields<?> fields, final boolean isGuarded) {
         final List<Integer> indexes = new ArrayList<>(0);
         for (int i = 0; i < changes.size(); i++) {
             final Change change = changes.get(i);
@@ -38,7 +38,10 @@ public record Rewrites(List<Integer> indexes, UnknownFields<?> fields) {
                     switch (change.condition().kind()) {
                         case VERSION, OWN_VERSION -> true;
                         case PRESENT -> fields.haveBeenMet();
-                        case ANY -> isFenced && fields.haveBeenMet() && !isRemovedBy(changes.subList(0, i), change);
+                        case ANY ->
+                            fields.haveBeenMet()
+                                    && (isGuarded || isChecked(changes, change))
+                                    && !isRemovedBy(changes.subList(0, i), change);
                         case ABSENT -> false;
                     };
             if (mayRewrite && change.value() != null) {
@@ -46,6 +49,11 @@ public record Rewrites(List<Integer> indexes, UnknownFields<?> fields) {
             }
         }
         return indexes.isEmpty() ? NONE : new Rewrites(indexes, fields);
+    }
+
+    private static boolean isChecked(final List<Change> changes, final Change put) {
+        return changes.stream()
+                .anyMatch(each -> each.condition().needsEntry() && each.key().equals(put.key()));
     }
 
     private static boolean isRemovedBy(final List<Change> earlier, final Change put) {

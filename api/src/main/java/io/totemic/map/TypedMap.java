@@ -63,12 +63,15 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     final <T> CompletionStage<T> send(
             final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<MapResult, T> result) {
         RunningFunctions.requireNoneOn(store.codec(), encode);
+        final boolean isUnderLock = store.isCallerUnderLock();
         return failures.watch(Refusals.unlessUnsendable(
-                () -> store.write(encoded(codec -> prepared(codec, encode.apply(codec))), result)));
+                () -> store.write(encoded(codec -> prepared(codec, encode.apply(codec), isUnderLock)), result)));
     }
 
-    private EncodedWrites prepared(final EntryCodec<K, V> codec, final EncodedWrites writes) {
-        return (writes.fence() == null ? writes : codec.checked(writes)).completedIfKnown(store::recent);
+    private EncodedWrites prepared(
+            final EntryCodec<K, V> codec, final EncodedWrites writes, final boolean isUnderLock) {
+        final boolean isGuarded = isUnderLock || writes.fence() != null;
+        return (isGuarded ? codec.checked(writes, true) : writes).completedIfKnown(store::recent);
     }
 
     private <T> CompletionStage<T> send(final List<Write<K, V>> writes, final Function<MapResult, T> result) {
@@ -176,8 +179,8 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
         final List<Write<K, V>> copy = List.copyOf(writes);
         return new BlockingMap<>(store, Deadline.checked(limit)).writing(call -> {
             final EntryCodec<K, V> codec = call.codec();
-            return versionOf(call.write(
-                    call.completed(Refusals.encoded(() -> codec.encode(copy)).completedIfKnown(store::recent))));
+            final EncodedWrites encoded = Refusals.encoded(() -> codec.encode(copy));
+            return versionOf(call.write(call.completed(prepared(codec, encoded, store.isCallerUnderLock()))));
         });
     }
 

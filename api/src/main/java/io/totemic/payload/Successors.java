@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -21,6 +22,8 @@ import java.util.stream.IntStream;
  * {@code docs/decisions/0165-unknown-fields.md}.
  */
 final class Successors {
+    private static final Pattern ID = Pattern.compile("id|.*Id|.*_id");
+
     /** A scalar within an element of a list. */
     private record Trait(String path, Object content) {}
 
@@ -176,7 +179,19 @@ final class Successors {
         final Map<Integer, Part> nextsByIndex = nexts.stream().collect(Collectors.toMap(Part::index, next -> next));
         olds.stream()
                 .filter(old -> votes.getOrDefault(old.index(), 0) > 0)
+                .filter(old -> idsOf(old).equals(idsOf(nextsByIndex.get(old.index()))))
                 .forEach(old -> pair(old, nextsByIndex.get(old.index())));
+    }
+
+    /** What usually tells an element from the one that replaces it: its first field, and those named as ids are. */
+    private static List<Object> idsOf(final Part element) {
+        final List<Part> fields = (isCase(element) ? element.children.get(1) : element).knownChildren();
+        return IntStream.range(0, fields.size())
+                .filter(i -> i == 0
+                        || (fields.get(i).name != null
+                                && ID.matcher(fields.get(i).name).matches()))
+                .mapToObj(i -> fields.get(i).content())
+                .toList();
     }
 
     private static Map<Trait, List<Part>> byTrait(final List<Part> elements) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,6 +81,11 @@ public final class UnknownFields<T> {
         }
     }
 
+    /** The same with the fields of the stored value from which this very object was lately read, if any. */
+    public byte[] carryOverFromOrigin(final T value, final byte[] written) {
+        return origins.of(value).map(stored -> carryOver(stored, written)).orElse(written);
+    }
+
     private static byte[] merge(final Part old, final Document written) throws IOException {
         final JsonFactory format = written.fields().format();
         final Part next = Part.parse(format, written.content());
@@ -122,7 +128,7 @@ public final class UnknownFields<T> {
      * @throws UnsendableMessageException if it has such fields, and the expected value was not read with any
      */
     public boolean isSameUnseen(final byte[] stored, final Object expected) {
-        final Optional<Boolean> isOrigin = origins.isOrigin(stored, expected);
+        final Optional<Boolean> isOrigin = origins.of(expected).map(origin -> Arrays.equals(origin, stored));
         if (isOrigin.orElse(false)) {
             return true;
         }

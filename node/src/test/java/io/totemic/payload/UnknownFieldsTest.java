@@ -114,6 +114,15 @@ final class UnknownFieldsTest {
         assertThat(refused).isBetween(100, 400);
     }
 
+    @Test
+    void shouldGiveNoFieldToAnElementThatReplacesASimilarOne() {
+        final List<NewLine> lines = List.of(new NewLine("x", 1, "of x"), new NewLine("y", 2, "of y"));
+        final NewOrder stored = new NewOrder(0, 0, lines, Map.of(), Optional.empty());
+        final Order swapped = new Order(0, List.of(new Line("z", 1), new Line("y", 2)), Map.of(), Optional.empty());
+
+        assertRefused(() -> rewrite(NewOrder.class, stored, Order.class, order -> swapped), "lines[0].note");
+    }
+
     private static NewOrder draw(final Random random) {
         final List<NewLine> lines = IntStream.range(0, 4 + random.nextInt(5))
                 .mapToObj(i -> new NewLine("line " + i, random.nextInt(3), "of line " + i))

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.UnreadableMessageException;
 import io.totemic.client.Coordinator;
 import io.totemic.lock.FencedLock;
+import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
@@ -140,6 +141,47 @@ final class RewritesTest {
 
             assertThat(Map.copyOf(newer.asMap()))
                     .isEqualTo(Map.of("put", AFTER, "putAll", AFTER, "future", AFTER, "plain", new NewAccount(6, 0)));
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepThemUnderALockWithoutItsViewToo(final boolean isOfClient) {
+        check(isOfClient, () -> {
+            final List<String> keys = List.of("put", "putAll", "future", "writeAndWait");
+            keys.forEach(key -> newer.asMap().put(key, BEFORE));
+            final FencedLock lock = old.lock("accounts");
+            lock.lock();
+            try {
+                older.asMap().put("put", new Account(older.asMap().get("put").cents() + 1));
+                older.asMap().putAll(Map.of("putAll", SIX));
+                await(older.put("future", SIX));
+                older.writeAndWait(List.of(Write.put("writeAndWait", SIX)), LONG);
+                assertRefused(
+                        () -> older.writeAndWait(List.of(Write.put("put", SIX), Write.put("put", SIX)), LONG), "twice");
+            } finally {
+                lock.unlock();
+            }
+
+            assertThat(newer.asMap().values()).hasSameSizeAs(keys).containsOnly(AFTER);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepThemBehindACheckAndWhenAValueMoves(final boolean isOfClient) {
+        check(isOfClient, () -> {
+            newer.asMap().putAll(Map.of("checked", BEFORE, "from", BEFORE));
+            final Entry<Account> checked = await(older.get("checked")).orElseThrow();
+            final Entry<Account> moving = await(older.get("from")).orElseThrow();
+
+            await(older.write(List.of(
+                    Write.<String, Account>check("checked").ifVersion(checked.version()), Write.put("checked", SIX))));
+            await(older.write(List.of(
+                    Write.<String, Account>remove("from").ifVersion(moving.version()),
+                    Write.put("to", moving.value()).ifAbsent())));
+
+            assertThat(Map.copyOf(newer.asMap())).isEqualTo(Map.of("checked", AFTER, "to", BEFORE));
         });
     }
 
