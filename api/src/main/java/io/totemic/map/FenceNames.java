@@ -24,6 +24,8 @@ record FenceNames(NamePrefix prefix) {
     private Fence inCluster(final String name, final String given) {
         final String bare = prefix.shortNameOf(name);
         final Fence fence = Fence.removalOf(name);
-        return bare.isEmpty() || bare.equals(name) ? fence : fence.formerly(bare, bare.equals(given));
+        // The key() of a lock outside the prefix looks like a bare name, but was the name in the cluster in 0.6.
+        final boolean isGiven = bare.equals(given) && prefix.contains(name);
+        return bare.isEmpty() || bare.equals(name) ? fence : fence.formerly(bare, isGiven);
     }
 }

@@ -192,14 +192,13 @@ final class PrefixTest {
         setPrefix(upgraded, SHOP);
 
         final LeaderElection second = LeaderElection.open(upgraded, "boss");
-        cluster.await(
-                ReplicatedMap.open(upgraded, "stock", NUMBERS)
-                        .fencedBy("tea", LATER)
-                        .put("tea", 7L),
-                A_WHILE);
+        final SharedMap<String, Long> stock = ReplicatedMap.open(upgraded, "stock", NUMBERS);
+        cluster.await(stock.fencedBy("tea", LATER).put("tea", 7L), A_WHILE);
+        cluster.await(stock.fencedBy("../rates", LATER).put("rate", 7L), A_WHILE);
         cluster.runFor(Duration.ofSeconds(20));
 
         assertFails(cluster, old.fencedBy("tea", EARLIER).put("tea", 9L), "StaleTokenException");
+        assertFails(cluster, old.fencedBy("rates", EARLIER).put("rate", 9L), "StaleTokenException");
         assertThat(second.isLeader()).isFalse();
         assertThat(upgraded.replicas().status())
                 .anyMatch(status -> !status.isServing() && status.reason().contains("\"../boss\""));
