@@ -24,6 +24,13 @@ public final class FencingTokens {
 
     private final Set<Predicate<Place>> queues = ConcurrentHashMap.newKeySet();
 
+    private final OlderNodes olderNodes = new OlderNodes();
+
+    /** The nodes that may name their fences as release 0.6 does. */
+    public OlderNodes olderNodes() {
+        return olderNodes;
+    }
+
     /** This node has granted a lock, to its application or to a client. Returns what ends the grant. */
     public Runnable onGranted(final String key, final Place token, final BooleanSupplier isHeld) {
         final Grant grant = new Grant(key, isHeld);

@@ -204,6 +204,23 @@ final class PrefixTest {
                 .anyMatch(status -> !status.isServing() && status.reason().contains("\"../boss\""));
     }
 
+    @SimulatedTest(seeds = 1)
+    void shouldRefuseTheFirstWriteOfAFormerHolderOnRelease06AfterItsReturn(final SimulatedCluster cluster) {
+        final Capabilities of06 = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
+        cluster.act(new Action.Build(NodeId.of(1), of06)).start().awaitOneRing();
+        final SharedMap<String, Long> old = cluster.coordinator(1).map("shop/stock", String.class, Long.class);
+        setPrefix(cluster.totemic(2), SHOP);
+        final SharedMap<String, Long> stock = ReplicatedMap.open(cluster.totemic(2), "stock", NUMBERS);
+        cluster.await(stock.put("tea", 10L), A_WHILE);
+
+        cluster.partition(SimulatedCluster.nodes(1), SimulatedCluster.nodes(2, 3))
+                .runFor(Duration.ofSeconds(15));
+        cluster.await(stock.fencedBy("tea", LATER).put("tea", 7L), A_WHILE);
+        cluster.heal().awaitOneRing();
+
+        assertFails(cluster, old.fencedBy("tea", EARLIER).put("tea", 9L), "StaleTokenException");
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldNotHideDataBehindANewPrefix(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();

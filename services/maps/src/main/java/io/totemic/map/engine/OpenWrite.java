@@ -115,7 +115,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             return fence;
         }
         // A former holder on a node of 0.6 may yet write for the first time, and must then meet our token.
-        if (fence.former().isGiven() && !replica.capabilities().has(Capability.RELEASE_0_7)) {
+        if (fence.former().isGiven() && tokens.olderNodes().mayExist()) {
             return fence.asOfRelease06();
         }
         return replica.view().state().fences().underStoredName(fence);

@@ -485,6 +485,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
         hasChanged |= core.ring() == null;
         capabilities = changed.configuration().capabilities();
+        resources.services().resources().fencingTokens().olderNodes().onRing(changed.configuration());
         recovery.onRing(changed.configuration());
         core.onShown(clients.version());
         core.onConfiguration(needsPrimary || core.followsLeasedReads() ? gate.pass(changed) : changed, effects);
