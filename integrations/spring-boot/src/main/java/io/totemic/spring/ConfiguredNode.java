@@ -42,6 +42,9 @@ final class ConfiguredNode {
                     .warn(
                             "totemic.alone outranks {}: this instance shares no lock or map",
                             String.join(", ", alone.clusterProperties()));
+        } else if (isAlone) {
+            NodeLoggers.get("totemic.MAIN")
+                    .info("totemic.alone is set: this instance shares no lock or map, and its data ends with it");
         }
         final Config config = PropertyConfig.of(properties);
         final EmbeddedNode node = isAlone

@@ -281,14 +281,15 @@ final class DeclaredTest {
     }
 
     @Test
-    void shouldLogThreeLinesAndOneForEachMethod() {
+    void shouldLogFourLinesAndOneForEachMethod() {
         final var context = applications.start("shop", "alone=true queues.mails.slots=4", Logged.class, Shop.class);
         expectService(context, "");
 
         assertThat(Logged.stop())
                 .filteredOn(line -> !line.contains("was not scheduled"))
-                .hasSize(6)
+                .hasSize(7)
                 .contains(
+                        "totemic.alone is set: this instance shares no lock or map, and its data ends with it",
                         "@JobListener Shop.send handles queue mails with 4 slots",
                         "@TopicSubscriber Shop.read follows topic news")
                 .anyMatch(line -> line.startsWith("@RepeatedJob Shop.report runs by the schedule"));
