@@ -99,8 +99,8 @@ final class TopicContractTest {
 
     private static Topic<Long> fresh(final Coordinator subject) {
         final String name = "topic " + TOPICS.incrementAndGet();
-        node.topic(name, Long.class);
-        return subject.topic(name, Long.class);
+        final Topic<Long> ofNode = node.topic(name, Long.class);
+        return subject.equals(node) ? ofNode : subject.topic(name, Long.class);
     }
 
     private static List<Place> fill(final Topic<Long> topic, final int count) {
