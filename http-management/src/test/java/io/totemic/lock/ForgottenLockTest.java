@@ -46,7 +46,8 @@ final class ForgottenLockTest {
         LOG.start();
         LOCK.addAppender(LOG);
         LOCK.setLevel(Level.WARN);
-        final ClientSite site = new ClientSite(directory);
+        // The node would wait for the forgotten locks when it closes.
+        final ClientSite site = new ClientSite(directory, "totemic.replicas.hand-over = 1 s");
         node = site.node;
         client = site.client().connect();
     }

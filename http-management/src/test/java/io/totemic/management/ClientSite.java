@@ -34,7 +34,7 @@ public final class ClientSite implements AutoCloseable {
         this(directory, "");
     }
 
-    ClientSite(final Path directory, final String moreSettings) throws Exception {
+    public ClientSite(final Path directory, final String moreSettings) throws Exception {
         node = EmbeddedNode.startAlone(ConfigFactory.parseString("totemic.clients.expected = on\n" + moreSettings));
         this.directory = directory;
         authority.writeCertificate(directory.resolve("ca"));

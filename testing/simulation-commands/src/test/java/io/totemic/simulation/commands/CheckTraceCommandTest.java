@@ -63,10 +63,10 @@ final class CheckTraceCommandTest {
     @Test
     void shouldFailWhenAFrameIsMissing() throws IOException {
         final List<String> lines = new ArrayList<>(Files.readAllLines(files.get(1)));
-        lines.remove(lines.stream()
-                .filter(line -> line.contains(" delivered "))
-                .findFirst()
-                .orElseThrow());
+        // The first ones may be of a ring that this node had alone, on which nobody else shows the hole.
+        final List<String> delivered =
+                lines.stream().filter(line -> line.contains(" delivered ")).toList();
+        lines.remove(delivered.get(delivered.size() / 2));
         Files.write(files.get(1), lines);
 
         assertThat(check()).isEqualTo(ExitStatus.FAILED);
