@@ -251,6 +251,12 @@ final class TopicHistory implements History {
                         && running().allMatch(TopicUser::isIdle),
                 LAST);
         final TopicUser last = onNodes.values().iterator().next();
+        if (hasSmallBudget) {
+            // A topic that has filled the budget rightly refuses the last event too, until the nodes get more memory.
+            cluster.up().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
+                    .budget()
+                    .limitTo(2 * SMALL_BUDGET_BYTES));
+        }
         cluster.runFor(CALM).await(last.publish(), LAST);
         ledger.checkBounds(retainedBy(last));
         final Duration end = cluster.now().plus(LAST);

@@ -26,6 +26,16 @@ final class TopicHistoryTest {
         assertThat(counts).containsKeys("deliveries", "gaps", "removals checked", "blackouts", "faults: of clients");
     }
 
+    /** The history demanded a last event of a topic that had filled its budget. */
+    @Test
+    void shouldTakeEventsAgainWhenAFullBudgetIsRaised() {
+        Histories.drawn(HistoryKind.TOPIC, OptionalInt.empty()).run(323212452805L, 1, outcome -> {
+            assertThat(outcome.violations()).isEmpty();
+            assertThat(outcome.counts()).containsKey("calls FULL");
+            return true;
+        });
+    }
+
     @Test
     void shouldHideNoEventOfACutOffReplicaBehindSubscribers() {
         Histories.drawn(HistoryKind.TOPIC, OptionalInt.of(3)).run(23, 1, outcome -> {
