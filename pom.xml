@@ -43,6 +43,7 @@
     <module>cpg-actors</module>
     <module>integrations/service-actors</module>
     <module>api</module>
+    <module>client-protocol</module>
     <module>client</module>
     <module>node</module>
     <module>services/replication</module>
@@ -67,7 +68,6 @@
     <module>examples/spring</module>
     <module>examples/new-type</module>
     <module>packaging/bom</module>
-    <module>packaging/relocations</module>
   </modules>
 
   <properties>
@@ -174,6 +174,7 @@
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-roles</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-keeper</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.totemic</groupId><artifactId>totemic-client-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-bootstrap</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.totemic</groupId><artifactId>totemic-corosync-ipc</artifactId><version>${project.version}</version></dependency>
@@ -641,8 +642,6 @@
             <artifactId>flatten-maven-plugin</artifactId>
             <configuration>
               <flattenMode>ossrh</flattenMode>
-              <!-- which is where relocations say what they lead to -->
-              <pomElements><distributionManagement>keep</distributionManagement></pomElements>
             </configuration>
             <executions>
               <execution>

@@ -17,6 +17,6 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-api</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-client-protocol</artifactId></dependency>
   </dependencies>
 </project>

@@ -4,14 +4,15 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.Transport.Answered;
-import io.totemic.client.wire.Transport.Failed;
-import io.totemic.client.wire.Transport.Failure;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport;
+import io.totemic.client.transport.Transport.Answered;
+import io.totemic.client.transport.Transport.Failed;
+import io.totemic.client.transport.Transport.Failure;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +48,7 @@ final class Attachment {
         void onOpened();
 
         /** The session is about to move, and answers of its last node no longer count. */
-        Call.ResumeSession onMoving(long epoch);
+        SessionCall.ResumeSession onMoving(long epoch);
 
         /** The session has moved. */
         void onResumed();
@@ -134,11 +135,15 @@ final class Attachment {
         // An older node refuses the fields that it does not know.
         open(
                 loop.transport.lineTo(server),
-                List.of(lastingSession(), new Call.OpenSession(Call.VERSION), new Call.OpenSession(null)));
+                List.of(
+                        lastingSession(),
+                        new SessionCall.OpenSession(Call.VERSION),
+                        new SessionCall.OpenSession(null)));
     }
 
     private Call lastingSession() {
-        return new Call.OpenSession(Call.VERSION, wish.name(), wish.timeout().toMillis());
+        return new SessionCall.OpenSession(
+                Call.VERSION, wish.name(), wish.timeout().toMillis());
     }
 
     /** Changes to a session that outlives its node, if all nodes can have one by now, and if that costs nothing. */
@@ -296,7 +301,7 @@ final class Attachment {
         listener.onLost(state, state + " has begun anew, or has ended the session because no node attended it");
     }
 
-    Call.ResumeSession resumption(final long epoch) {
+    SessionCall.ResumeSession resumption(final long epoch) {
         return listener.onMoving(epoch);
     }
 

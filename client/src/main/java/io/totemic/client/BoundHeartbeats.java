@@ -4,10 +4,10 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Transport.Failure;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport.Failure;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
 import java.time.Duration;
 import java.util.List;
 

@@ -5,9 +5,9 @@
 package io.totemic.client;
 
 import io.totemic.NamePrefix;
-import io.totemic.client.wire.ClientFolder;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.credentials.ClientFolder;
+import io.totemic.client.transport.TlsSocket;
+import io.totemic.clientprotocol.Limits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

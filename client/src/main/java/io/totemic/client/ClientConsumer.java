@@ -4,10 +4,13 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.map.Reason;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.data.ConsumerTerms;
@@ -96,7 +99,7 @@ final class ClientConsumer {
     }
 
     /** What the next node is to take over; empty if the queue has nothing of this consumer. */
-    Optional<Call.KeptConsumer> onMoving() {
+    Optional<SessionCall.KeptConsumer> onMoving() {
         review();
         return Optional.ofNullable(enrolment).flatMap(Enrolment::onMoving);
     }
@@ -179,16 +182,16 @@ final class ClientConsumer {
             return session.equals(now) && (attachment == 0 || attachment == session.attachmentTo(calls.state));
         }
 
-        Optional<Call.KeptConsumer> onMoving() {
+        Optional<SessionCall.KeptConsumer> onMoving() {
             stopTaking();
             attachment = session.attachmentTo(calls.state);
-            final List<Call.KeptJob> jobs = claims.entrySet().stream()
-                    .map(job -> new Call.KeptJob(
+            final List<SessionCall.KeptJob> jobs = claims.entrySet().stream()
+                    .map(job -> new SessionCall.KeptJob(
                             job.getKey(), job.getValue().id(), job.getValue().token()))
                     .toList();
             return attachment == 0
                     ? Optional.empty()
-                    : Optional.of(new Call.KeptConsumer(
+                    : Optional.of(new SessionCall.KeptConsumer(
                             calls.state.name(),
                             number,
                             Math.max(0, offered),
@@ -234,7 +237,7 @@ final class ClientConsumer {
             }
             isOffering = true;
             call(
-                    (now, ms) -> new Call.Consume(
+                    (now, ms) -> new QueueCall.Consume(
                             calls.state.name(),
                             calls.mayCreate(),
                             ms,
@@ -280,7 +283,7 @@ final class ClientConsumer {
                 final Exchange taking = new Exchange(
                         loop,
                         session.line,
-                        List.of(new Call.TakeJobs(session.id, number, after, waitMs())),
+                        List.of(new ConsumerCall.TakeJobs(session.id, number, after, waitMs())),
                         Limits.WAIT_MAX.plus(Attachment.GRACE),
                         response -> {
                             if (mine == takings) {
@@ -379,7 +382,7 @@ final class ClientConsumer {
                             lane,
                             Lane.Kind.REPEATABLE,
                             0,
-                            (now, ms) -> new Call.ExtendJob(session.id, number, job, seconds),
+                            (now, ms) -> new ConsumerCall.ExtendJob(session.id, number, job, seconds),
                             ClientQueue::isAccepted);
                 }
             };
@@ -387,8 +390,8 @@ final class ClientConsumer {
 
         private void settle(final long job, final JobEnd how) {
             final long epoch = session.epoch();
-            final Lane.Draft end = (now, ms) ->
-                    Call.EndJob.of(session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how);
+            final Lane.Draft end = (now, ms) -> ConsumerCall.EndJob.of(
+                    session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how);
             call(end, answer -> {
                 claims.remove(job);
                 final CompletableFuture<Boolean> verdict = verdicts.remove(job);
@@ -408,7 +411,7 @@ final class ClientConsumer {
             stopTaking();
             session.removeConsumer(number);
             // Otherwise the jobs would wait for the end of the session, which waits for the holders of locks.
-            session.send(List.of(new Call.StopConsumer(session.id, number)), Attachment.GRACE, response -> {});
+            session.send(List.of(new ConsumerCall.StopConsumer(session.id, number)), Attachment.GRACE, response -> {});
         }
     }
 }

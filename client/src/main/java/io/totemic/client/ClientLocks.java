@@ -6,10 +6,11 @@ package io.totemic.client;
 
 import io.totemic.NamePrefix;
 import io.totemic.async.Deadline;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
@@ -146,7 +147,7 @@ final class ClientLocks extends ThreadLocks {
         final Lane lane = requests;
         call(
                 requests,
-                (session, timeoutMs) -> new Call.Acquire(
+                (session, timeoutMs) -> new LockCall.Acquire(
                         session.id,
                         id,
                         wish.key(),
@@ -318,7 +319,7 @@ final class ClientLocks extends ThreadLocks {
 
     private void sendRelease(final long id, final Runnable onDone) {
         if (releasing.add(id)) {
-            call(releases, (session, timeoutMs) -> new Call.Release(session.id, id), result -> {
+            call(releases, (session, timeoutMs) -> new LockCall.Release(session.id, id), result -> {
                 releasing.remove(id);
                 onDone.run();
             });
@@ -328,7 +329,7 @@ final class ClientLocks extends ThreadLocks {
     /** A few locks pass on earlier by this. All others do when the session is closed or runs out. */
     private static void tellFormerNode(final Session session, final long id) {
         if (session.hasRoom()) {
-            session.send(List.of(new Call.Release(session.id, id)), Attachment.GRACE, response -> {});
+            session.send(List.of(new LockCall.Release(session.id, id)), Attachment.GRACE, response -> {});
         }
     }
 
@@ -338,7 +339,7 @@ final class ClientLocks extends ThreadLocks {
             return;
         }
         final Lane lane = releases;
-        call(lane, (session, timeoutMs) -> new Call.Downgrade(session.id, lock.id), result -> {
+        call(lane, (session, timeoutMs) -> new LockCall.Downgrade(session.id, lock.id), result -> {
             if (!lane.equals(releases)) {
                 downgrade(lock, onDone);
                 return;
@@ -355,7 +356,7 @@ final class ClientLocks extends ThreadLocks {
         lock.value = value;
         if (lock.equals(byId.get(lock.id)) && !lock.isLost()) {
             final Lane lane = releases;
-            call(lane, (session, timeoutMs) -> new Call.PublishValue(session.id, lock.id, lock.value), result -> {
+            call(lane, (session, timeoutMs) -> new LockCall.PublishValue(session.id, lock.id, lock.value), result -> {
                 if (lane.equals(releases) && result.answer() instanceof Answer.NotDone notDone) {
                     if (notDone.reason() == Reason.REFUSED) {
                         Loop.LOG.warn(
@@ -372,13 +373,13 @@ final class ClientLocks extends ThreadLocks {
      * The requests that the next node is to take over. It releases all others. No answer of the last node counts any
      * more, since a lease from there could outlast the timeout that the next node counts from this move.
      */
-    List<Call.KeptLock> onMoving() {
+    List<SessionCall.KeptLock> onMoving() {
         replaceLanes("the client has moved");
-        final List<Call.KeptLock> kept = new ArrayList<>();
+        final List<SessionCall.KeptLock> kept = new ArrayList<>();
         for (final LeasedLock lock : List.copyOf(byId.values())) {
             final LeasedLock.Wish wish = lock.wish;
             if (lock.session.attachmentTo(lock.table()) != 0) {
-                kept.add(new Call.KeptLock(
+                kept.add(new SessionCall.KeptLock(
                         lock.id,
                         wish.key(),
                         wish.election(),

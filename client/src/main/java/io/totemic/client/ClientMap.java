@@ -7,9 +7,10 @@ package io.totemic.client;
 import io.totemic.PayloadCodec;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.PendingWrite;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Edit;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Edit;
+import io.totemic.clientprotocol.MapCall;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.Changes;
 import io.totemic.map.Decision;
@@ -85,7 +86,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     @Override
     public CompletionStage<Snapshot<K, V>> readSome() {
         final Lane.Draft scan = (session, ms) ->
-                new Call.Scan(name, calls.mayCreate(), ms, EncodedKey.exactly(ALL_KEYS), null, null, null);
+                new MapCall.Scan(name, calls.mayCreate(), ms, EncodedKey.exactly(ALL_KEYS), null, null, null);
         return calls.callBack(read(0, calls.terms(), scan, page -> page), page -> {
             final Listing first = new Listing();
             first.add(page);
@@ -108,7 +109,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         return read(
                 key.bytes().length(),
                 terms,
-                (session, ms) -> new Call.Get(name, calls.mayCreate(), ms, keyFor(session.version, key)),
+                (session, ms) -> new MapCall.Get(name, calls.mayCreate(), ms, keyFor(session.version, key)),
                 found -> noted(key, found));
     }
 
@@ -118,9 +119,9 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 key.bytes().length(),
                 terms,
                 (session, ms) -> session.version >= Call.FUNCTIONS_VERSION
-                        ? new Call.Reserve(
+                        ? new MapCall.Reserve(
                                 name, calls.mayCreate(), ms, session.id, keyFor(session.version, key), turnMs)
-                        : new Call.Get(name, calls.mayCreate(), ms, key.untyped()),
+                        : new MapCall.Get(name, calls.mayCreate(), ms, key.untyped()),
                 found -> noted(key, found));
     }
 
@@ -140,7 +141,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<Integer> size(final Terms terms) {
-        return read(0, terms, (session, ms) -> new Call.Count(name, calls.mayCreate(), ms), Answer.Entries::size);
+        return read(0, terms, (session, ms) -> new MapCall.Count(name, calls.mayCreate(), ms), Answer.Entries::size);
     }
 
     CompletableFuture<Snapshot<K, V>> listAll(final Terms terms) {
@@ -163,14 +164,14 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         final EncodedKey after = listing.lastKey();
         final long bytes = (long) prefix.bytes().length()
                 + (after == null ? 0 : after.bytes().length());
-        final Lane.Draft scan = (session, ms) -> new Call.Scan(
+        final Lane.Draft scan = (session, ms) -> new MapCall.Scan(
                 name,
                 calls.mayCreate(),
                 ms,
                 prefix,
                 cursor,
                 after,
-                session.version >= Call.Scan.RESUMING_VERSION ? since : null);
+                session.version >= MapCall.Scan.RESUMING_VERSION ? since : null);
         return read(bytes, terms, scan, page -> page).thenCompose(page -> {
             if (listing.add(page)) {
                 return page.cursor() == null
@@ -246,7 +247,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
             if (edits.stream().anyMatch(Edit::ephemeral)) {
                 session.onEphemeralEntry();
             }
-            return new Call.Write(
+            return new MapCall.Write(
                     name,
                     calls.mayCreate(),
                     ms,
@@ -254,7 +255,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                     edits,
                     writes.wantsFormer(),
                     !writes.hasChosenVersions(),
-                    Call.FenceField.of(writes.fence(), session.version),
+                    MapCall.FenceField.of(writes.fence(), session.version),
                     writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
                     null);
         };
@@ -315,7 +316,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
 
     Subscription follow(final Bytes key, final boolean isPrefix, final ClientWatches.Follower follower) {
         return calls.watch(
-                (session, id) -> new Call.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), follower);
+                (session, id) -> new MapCall.Watch(session, id, name, EncodedKey.exactly(key), isPrefix), follower);
     }
 
     @Override
@@ -325,7 +326,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
 
     @Override
     public CompletionStage<?> destroy() {
-        return calls.destroy(lane, (session, ms) -> new Call.Destroy(name, ms));
+        return calls.destroy(lane, (session, ms) -> new MapCall.Destroy(name, ms));
     }
 
     @Override

@@ -5,10 +5,11 @@
 package io.totemic.client;
 
 import io.totemic.async.Hindrance;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.RealTimeTransport;
+import io.totemic.client.transport.RealTimeTransport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.QueueCall;
 import io.totemic.map.Subscription;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.QueueStore;
@@ -105,7 +106,7 @@ final class ClientQueue implements QueueStore {
                 job.value().length(),
                 terms,
                 // A job does without its trace on an older node.
-                (session, ms) -> Call.PutJob.of(
+                (session, ms) -> QueueCall.PutJob.of(
                         name,
                         calls.mayCreate(),
                         ms,
@@ -133,7 +134,7 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 id.length(),
                 terms,
-                (session, ms) -> new Call.CancelJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
+                (session, ms) -> new QueueCall.CancelJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }
 
@@ -153,7 +154,7 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 id.length(),
                 terms,
-                (session, ms) -> new Call.RetryJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
+                (session, ms) -> new QueueCall.RetryJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
                 ClientQueue::isAccepted);
     }
 
@@ -167,7 +168,7 @@ final class ClientQueue implements QueueStore {
                 lane,
                 Lane.Kind.REPEATABLE,
                 deadAfter == null && repeatedAfter == null ? 0 : PAGE_BYTES,
-                (session, ms) -> new Call.CountJobs(name, calls.mayCreate(), ms, deadAfter, repeatedAfter),
+                (session, ms) -> new QueueCall.CountJobs(name, calls.mayCreate(), ms, deadAfter, repeatedAfter),
                 answer -> {
                     final Answer.Counts found = (Answer.Counts) answer;
                     return new Survey(
@@ -208,7 +209,7 @@ final class ClientQueue implements QueueStore {
 
     @Override
     public CompletionStage<?> destroy() {
-        return calls.destroy(lane, (session, ms) -> new Call.DestroyQueue(name, ms));
+        return calls.destroy(lane, (session, ms) -> new QueueCall.DestroyQueue(name, ms));
     }
 
     @Override

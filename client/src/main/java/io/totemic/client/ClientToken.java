@@ -4,8 +4,8 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@
 package io.totemic.client;
 
 import io.totemic.async.Hindrance;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
@@ -132,7 +132,7 @@ final class ClientTopic implements TopicStore {
                 Lane.Kind.WRITE,
                 (long) key.length() + value.length(),
                 terms,
-                (session, ms) -> new Call.Publish(
+                (session, ms) -> new TopicCall.Publish(
                         name, calls.mayCreate(), ms, session.idForWrites(), StoredEvent.textOf(key), value),
                 answer -> {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
@@ -148,7 +148,7 @@ final class ClientTopic implements TopicStore {
                 ordered,
                 Lane.Kind.REPEATABLE,
                 0,
-                (session, ms) -> new Call.LastPlace(name, calls.mayCreate(), ms),
+                (session, ms) -> new TopicCall.LastPlace(name, calls.mayCreate(), ms),
                 ClientTopic::placeOf);
     }
 
@@ -163,7 +163,7 @@ final class ClientTopic implements TopicStore {
 
     @Override
     public CompletionStage<Void> destroy() {
-        return calls.destroy(ordered, (session, ms) -> new Call.DestroyTopic(name, ms));
+        return calls.destroy(ordered, (session, ms) -> new TopicCall.DestroyTopic(name, ms));
     }
 
     @Override
@@ -195,8 +195,8 @@ final class ClientTopic implements TopicStore {
         final var terms = new Terms(calls.loop.nowNs() + READ_WITHIN.toNanos(), true);
         final Place after = query.from instanceof From.After given ? given.place() : null;
         final boolean isFromNow = query.from instanceof From.Now;
-        final Lane.Draft draft = (session, ms) ->
-                new Call.ReadEvents(name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
+        final Lane.Draft draft = (session, ms) -> new TopicCall.ReadEvents(
+                name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
         final long bytes = lane.equals(pages) ? READ_BYTES : query.prefix.length();
         final var unused = lane.add(Lane.Kind.REPEATABLE, bytes, terms, draft)
                 .thenAccept(result -> {
@@ -245,7 +245,7 @@ final class ClientTopic implements TopicStore {
     @Override
     public Subscription follow(final Runnable onChanged) {
         final Subscription watch =
-                calls.watch((session, id) -> new Call.WatchTopic(session, id, name), this::tellFollowers);
+                calls.watch((session, id) -> new TopicCall.WatchTopic(session, id, name), this::tellFollowers);
         followers.add(onChanged);
         return () -> {
             followers.remove(onChanged);

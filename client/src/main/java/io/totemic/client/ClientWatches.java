@@ -4,9 +4,10 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.map.Subscription;
 import java.time.Duration;
 import java.util.HashSet;
@@ -99,7 +100,7 @@ final class ClientWatches {
     }
 
     private void unregister(final long id) {
-        call((session, timeoutMs) -> new Call.Unwatch(session.id, id), answer -> {});
+        call((session, timeoutMs) -> new SessionCall.Unwatch(session.id, id), answer -> {});
     }
 
     void removeAllOf(final StateCalls owner) {

@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
+import io.totemic.clientprotocol.Answer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Notices that the servers of a client have become another cluster, as they do by a restore. */

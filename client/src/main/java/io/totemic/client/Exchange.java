@@ -4,11 +4,11 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.Transport.Failed;
-import io.totemic.client.wire.Transport.Failure;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport;
+import io.totemic.client.transport.Transport.Failed;
+import io.totemic.client.transport.Transport.Failure;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Call;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

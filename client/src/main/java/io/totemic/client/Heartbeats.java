@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 
 /** Keeps one session of an {@link Attachment} alive, and decides when to leave its node. Part of the loop. */
 interface Heartbeats {

@@ -4,9 +4,9 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.HttpReply;
-import io.totemic.client.wire.TlsSocket;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.HttpReply;
+import io.totemic.client.transport.TlsSocket;
+import io.totemic.client.transport.Transport;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -4,12 +4,13 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.HttpReply;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.RealTimeTransport;
-import io.totemic.client.wire.TlsSocket;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.HttpReply;
+import io.totemic.client.transport.RealTimeTransport;
+import io.totemic.client.transport.TlsSocket;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -72,8 +73,10 @@ final class HttpTransport extends RealTimeTransport {
 
         private Sending(final List<Call> calls, final boolean isPinned) {
             final Call first = calls.get(0);
-            seeksNode = first instanceof Call.OpenSession || (first instanceof Call.CheckStates && !isPinned);
-            isUrgent = seeksNode || first instanceof Call.Heartbeat || first instanceof Call.ResumeSession;
+            seeksNode =
+                    first instanceof SessionCall.OpenSession || (first instanceof SessionCall.CheckStates && !isPinned);
+            isUrgent =
+                    seeksNode || first instanceof SessionCall.Heartbeat || first instanceof SessionCall.ResumeSession;
         }
 
         /** Waits a little longer each time, so that batches without a connection do not keep the processors busy. */
@@ -450,7 +453,7 @@ final class HttpTransport extends RealTimeTransport {
                     connection.onReached(line.node);
                     line.openings.onReached();
                 }
-                if (calls.get(0) instanceof Call.OpenSession) {
+                if (calls.get(0) instanceof SessionCall.OpenSession) {
                     line.openings.onSessionOpened(System.nanoTime());
                 }
                 if (!reply.isLastOnConnection()) {

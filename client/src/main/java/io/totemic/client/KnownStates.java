@@ -4,10 +4,14 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.Reason;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -88,10 +92,10 @@ final class KnownStates {
     }
 
     /** What a node must agree to before it is asked to create this state. */
-    synchronized Optional<Call.CheckName> checkOf(final StateName state) {
+    synchronized Optional<SessionCall.CheckName> checkOf(final StateName state) {
         return Optional.ofNullable(notes.get(state))
                 .filter(note -> !note.isNameRight && note.bareName != null)
-                .map(note -> new Call.CheckName(state, note.bareName));
+                .map(note -> new SessionCall.CheckName(state, note.bareName));
     }
 
     /** The answer for the application. A node cannot know that a state which it lacks was in a former cluster. */
@@ -102,7 +106,9 @@ final class KnownStates {
                 && isOfFormerCluster(named.state()))) {
             return answer;
         }
-        if (call instanceof Call.Destroy || call instanceof Call.DestroyQueue || call instanceof Call.DestroyTopic) {
+        if (call instanceof MapCall.Destroy
+                || call instanceof QueueCall.DestroyQueue
+                || call instanceof TopicCall.DestroyTopic) {
             return new Answer.Done();
         }
         return new Answer.NotDone(

@@ -6,13 +6,14 @@ package io.totemic.client;
 
 import io.totemic.async.LockScope;
 import io.totemic.async.PendingWrite;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport.Answered;
-import io.totemic.client.wire.Transport.Failed;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport.Answered;
+import io.totemic.client.transport.Transport.Failed;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.Reason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -281,14 +282,14 @@ final class Lane {
     private Optional<Call.Named> preparationOf(final Call call, final Session session, final long timeoutMs) {
         final boolean mayCreate = call instanceof Call.ToState toState && toState.create();
         if (mayCreate && session.version >= Call.BARE_NAMES_VERSION) {
-            final Optional<Call.CheckName> check = attachment.known.checkOf(((Call.ToState) call).state());
+            final Optional<SessionCall.CheckName> check = attachment.known.checkOf(((Call.ToState) call).state());
             if (check.isPresent()) {
                 return Optional.of(check.get());
             }
         }
         return call.attachesTo()
                 .filter(state -> session.isLasting && session.attachmentTo(state) == 0)
-                .map(state -> new Call.Attach(session.id, state, mayCreate, timeoutMs, null));
+                .map(state -> new SessionCall.Attach(session.id, state, mayCreate, timeoutMs, null));
     }
 
     /** The call that needs the preparation shares its fate, and is not in flight itself. */
@@ -303,7 +304,7 @@ final class Lane {
             }
             if (answer instanceof Answer.NotDone notDone) {
                 refuse(call, notDone);
-            } else if (first instanceof Call.CheckName) {
+            } else if (first instanceof SessionCall.CheckName) {
                 attachment.known.onNameRight(first.state());
             } else if (session.epoch() == epoch) {
                 session.onAttached(first.state());
@@ -436,7 +437,7 @@ final class Lane {
                     last.holdsIn(attachment.session()) ? loop.after(FORGOTTEN_AFTER, () -> forget(last)) : () -> {};
         } else if (last.holdsIn(attachment.session())) {
             session.send(
-                    List.of(new Call.Attach(session.id, last.state, false, null, last.number + 1)),
+                    List.of(new SessionCall.Attach(session.id, last.state, false, null, last.number + 1)),
                     Attachment.GRACE,
                     response -> {});
         }

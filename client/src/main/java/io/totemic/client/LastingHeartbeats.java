@@ -6,11 +6,12 @@ package io.totemic.client;
 
 import io.totemic.client.core.SessionEffect;
 import io.totemic.client.core.SessionFsm;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.protocol.Effects;
 import java.time.Duration;
 import java.util.List;
@@ -123,7 +124,8 @@ final class LastingHeartbeats implements Heartbeats {
         later(patience.ofNodeNs() + patience.ofNetworkNs(), () -> step(out -> fsm.onOverdue(loop.nowNs(), out)));
         // Giving a heartbeat up closes its connection, and an overloaded node has no time for another handshake. The
         // search finds a way around a connection that is dead.
-        final long limitNs = call instanceof Call.Heartbeat ? session.timeout.toNanos() : SessionFsm.RESUMED_WITHIN_NS;
+        final long limitNs =
+                call instanceof SessionCall.Heartbeat ? session.timeout.toNanos() : SessionFsm.RESUMED_WITHIN_NS;
         exchange =
                 new Exchange(loop, line, List.of(call), Duration.ofNanos(patience.ofNodeNs() + limitNs), response -> {
                     if (turn == own) {
@@ -183,7 +185,7 @@ final class LastingHeartbeats implements Heartbeats {
         resume(to, why, attachment.resumption(epoch));
     }
 
-    private void resume(final Search.Found to, final String why, final Call.ResumeSession call) {
+    private void resume(final Search.Found to, final String why, final SessionCall.ResumeSession call) {
         send(to.line(), call, 0, (response, sentNs) -> {
             // A node refuses the fields that it does not know, and tells its version only with the session.
             if (Attachment.is(response, Transport.Failure.MALFORMED) && !call.equals(call.withoutRetryTimes())) {

@@ -6,8 +6,8 @@ package io.totemic.client;
 
 import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockGrant;
 import io.totemic.lock.LockTable;

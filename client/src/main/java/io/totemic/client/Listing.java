@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
+import io.totemic.clientprotocol.Answer;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Difference;

@@ -5,7 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.async.HeldLocks;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
 import io.totemic.log.NodeLoggers;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -4,9 +4,11 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LimitCall;
+import io.totemic.clientprotocol.StateName;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.replicated.StateLimits;
@@ -28,15 +30,15 @@ final class OlderLimits {
             final BooleanSupplier mayCreate,
             final StateLimits limits) {
         final Lane.Draft first = (session, ms) -> {
-            final Call call = new Call.SetLimits(state, mayCreate.getAsBoolean(), ms, limits);
+            final Call call = new LimitCall.SetLimits(state, mayCreate.getAsBoolean(), ms, limits);
             // After this round trip the topic exists, and the node knows its limits.
             return call.sinceVersion() <= session.version
                     ? call
-                    : new Call.LastPlace(state.name(), mayCreate.getAsBoolean(), ms);
+                    : new TopicCall.LastPlace(state.name(), mayCreate.getAsBoolean(), ms);
         };
         return ask.apply(Lane.Kind.WRITE, first)
                 .thenCompose(answer -> answer instanceof Answer.AtPlace
-                        ? ask.apply(Lane.Kind.REPEATABLE, (session, ms) -> new Call.GetLimits(state, ms))
+                        ? ask.apply(Lane.Kind.REPEATABLE, (session, ms) -> new LimitCall.GetLimits(state, ms))
                                 .thenCompose(stored ->
                                         set(ask, state, mayCreate, whole(limits, (Answer.StoredLimits) stored)))
                         : CompletableFuture.completedFuture(answer));

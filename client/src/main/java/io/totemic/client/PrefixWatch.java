@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
+import io.totemic.clientprotocol.Answer;
 import io.totemic.map.Changes;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;

@@ -4,7 +4,7 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;

@@ -4,11 +4,11 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -181,7 +181,11 @@ final class Scout {
     private void moveIfStillLacking(final Search.Found better, final Set<StateName> lacking) {
         final long own = turn;
         final var unused = new Exchange(
-                loop, session.line, List.of(new Call.CheckStates(List.copyOf(lacking))), Attachment.GRACE, response -> {
+                loop,
+                session.line,
+                List.of(new SessionCall.CheckStates(List.copyOf(lacking))),
+                Attachment.GRACE,
+                response -> {
                     final Answer here = Attachment.answerOf(response);
                     if (turn != own) {
                         better.line().abandon();
@@ -264,7 +268,7 @@ final class Scout {
         final long own = turn;
         final boolean isOwnLine = line.equals(session.line);
         final var unused =
-                new Exchange(loop, line, List.of(new Call.CheckStates(states)), Attachment.GRACE, response -> {
+                new Exchange(loop, line, List.of(new SessionCall.CheckStates(states)), Attachment.GRACE, response -> {
                     if (turn == own) {
                         onAnswer.accept(
                                 Attachment.answerOf(response) instanceof Answer.Checked checked

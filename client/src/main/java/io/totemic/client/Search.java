@@ -4,9 +4,10 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -69,7 +70,7 @@ final class Search {
         this.loop = loop;
         this.attachment = attachment;
         this.onFound = onFound;
-        question = List.of(new Call.CheckStates(session.states()));
+        question = List.of(new SessionCall.CheckStates(session.states()));
         server = session.server;
         presentNode = session.node;
         beganNs = loop.nowNs();

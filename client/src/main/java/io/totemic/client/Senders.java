@@ -5,7 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.wire.ThreadStarter;
+import io.totemic.client.transport.ThreadStarter;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.SynchronousQueue;

@@ -4,11 +4,12 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.Transport.Response;
+import io.totemic.client.transport.Transport;
+import io.totemic.client.transport.Transport.Response;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -106,7 +107,8 @@ final class Session {
     }
 
     Call heartbeat(final Duration wait) {
-        return new Call.Heartbeat(id, wait.toMillis(), letsConsumersRest() ? List.copyOf(consumers.keySet()) : null);
+        return new SessionCall.Heartbeat(
+                id, wait.toMillis(), letsConsumersRest() ? List.copyOf(consumers.keySet()) : null);
     }
 
     /** {@code onNews} runs whenever a heartbeat says that this consumer should ask. */
@@ -240,7 +242,7 @@ final class Session {
 
     /** Any node can close a lasting session, until that has run out anyway. */
     private void close(final Transport.Line through) {
-        final Call call = isLasting ? new Call.CloseSession(id, states()) : new Call.CloseSession(id);
+        final Call call = isLasting ? new SessionCall.CloseSession(id, states()) : new SessionCall.CloseSession(id);
         final var unused = new Exchange(loop, through, List.of(call), CLOSED_WITHIN, response -> {
             line.abandon();
             closed.complete(null);
@@ -253,7 +255,7 @@ final class Session {
     /** Asks the servers in turn, until one has closed the session, none can be reached, or the client gives up. */
     private void closeOnAnyNode(final Transport.Line through, final int attempts, final int unreachable) {
         final int servers = loop.transport.servers().size();
-        final List<Call> call = List.of(new Call.CloseSession(id, states()));
+        final List<Call> call = List.of(new SessionCall.CloseSession(id, states()));
         final var unused = new Exchange(loop, through, call, LAST_ANSWER_WITHIN, response -> {
             through.abandon();
             final boolean isHopeless = Attachment.is(response, Transport.Failure.UNREACHABLE)

@@ -7,10 +7,10 @@ package io.totemic.client;
 import io.totemic.async.Hindrance;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -58,7 +58,7 @@ final class StateCalls {
     private final AtomicReference<StateLimits> ownLimits = new AtomicReference<>(StateLimits.ALL_KEPT);
     private volatile Optional<Answer.NotDone> refusal = Optional.empty();
     private volatile Runnable onSession = () -> {};
-    private volatile Supplier<Stream<Call.KeptConsumer>> onMoving = Stream::empty;
+    private volatile Supplier<Stream<SessionCall.KeptConsumer>> onMoving = Stream::empty;
     private volatile CompletableFuture<?> ownWork = CompletableFuture.completedFuture(null);
 
     StateCalls(
@@ -98,14 +98,16 @@ final class StateCalls {
 
     /** Has the loop run {@code review} with each {@link #resume}. The state is not drained before {@code over}. */
     void liveInSession(
-            final Runnable review, final Supplier<Stream<Call.KeptConsumer>> moving, final CompletableFuture<?> over) {
+            final Runnable review,
+            final Supplier<Stream<SessionCall.KeptConsumer>> moving,
+            final CompletableFuture<?> over) {
         onSession = review;
         onMoving = moving;
         ownWork = over;
     }
 
     /** Called by the loop when the session is about to move. */
-    Stream<Call.KeptConsumer> onMoving() {
+    Stream<SessionCall.KeptConsumer> onMoving() {
         return onMoving.get();
     }
 

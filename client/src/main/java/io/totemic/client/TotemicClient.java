@@ -11,11 +11,13 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
 import io.totemic.async.Grant;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.StateName;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.LimitCall;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
@@ -92,9 +94,9 @@ public final class TotemicClient implements Coordinator {
         }
 
         @Override
-        public Call.ResumeSession onMoving(final long epoch) {
+        public SessionCall.ResumeSession onMoving(final long epoch) {
             final Session session = attachment.session();
-            return new Call.ResumeSession(
+            return new SessionCall.ResumeSession(
                     session.id,
                     epoch,
                     name,
@@ -477,7 +479,7 @@ public final class TotemicClient implements Coordinator {
         checkOpen();
         final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), isBlocking);
         return questions
-                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.GetLeader(election))
+                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new LockCall.GetLeader(election))
                 .thenApply(result -> {
                     if (result.answer() instanceof Answer.NotDone notDone) {
                         throw new NotDoneException(notDone.reason(), notDone.explanation());
@@ -497,7 +499,7 @@ public final class TotemicClient implements Coordinator {
     public CompletionStage<Boolean> exists(final StateName state) {
         final Terms terms = new Terms(loop.nowNs() + timeout.toNanos(), false);
         return questions
-                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new Call.CheckStates(List.of(state)))
+                .add(Lane.Kind.REPEATABLE, 0, terms, (session, ms) -> new SessionCall.CheckStates(List.of(state)))
                 .thenApplyAsync(
                         result -> result.answer() instanceof Answer.Checked checked
                                 && checked.absent().isEmpty(),
@@ -507,7 +509,7 @@ public final class TotemicClient implements Coordinator {
     /** The limits that are stored with a map, a queue or a topic. This never creates it. */
     @InternalApi
     public CompletionStage<StateLimits> limitsOf(final StateName state) {
-        return ask(Lane.Kind.REPEATABLE, (session, ms) -> new Call.GetLimits(state, ms))
+        return ask(Lane.Kind.REPEATABLE, (session, ms) -> new LimitCall.GetLimits(state, ms))
                 .thenApply(Answer.StoredLimits.class::cast)
                 .thenApply(stored -> new StateLimits(stored.bytes(), stored.events(), stored.ageSeconds()));
     }

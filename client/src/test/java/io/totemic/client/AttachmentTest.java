@@ -6,8 +6,9 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ final class AttachmentTest {
         final TotemicClient client = TotemicClient.over(node);
 
         node.runFor(Duration.ofMinutes(1));
-        assertThat(node.received(Call.OpenSession.class)).hasSizeBetween(12, 24);
+        assertThat(node.received(SessionCall.OpenSession.class)).hasSizeBetween(12, 24);
 
         node.isFull = false;
         node.runFor(Duration.ofSeconds(7));

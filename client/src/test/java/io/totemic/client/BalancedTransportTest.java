@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -67,7 +67,7 @@ final class BalancedTransportTest {
 
     private static long nodeOf(final Transport.Line line) {
         final CompletableFuture<Transport.Response> response = new CompletableFuture<>();
-        line.send(List.of(new Call.CheckStates(List.of())), response::complete);
+        line.send(List.of(new SessionCall.CheckStates(List.of())), response::complete);
         return ((Answer.Checked) Attachment.answerOf(response.join())).node();
     }
 

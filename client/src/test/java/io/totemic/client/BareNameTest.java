@@ -8,11 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.NamePrefix;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +27,7 @@ final class BareNameTest {
 
     private void start(final int version, final Answer toCheck) {
         node = new PlayedNode(version);
-        node.answers = call -> call instanceof Call.CheckName ? toCheck : new Answer.AtPlace(new Place(1, 1));
+        node.answers = call -> call instanceof SessionCall.CheckName ? toCheck : new Answer.AtPlace(new Place(1, 1));
         client = TotemicClient.over(node, "client", Limits.SESSION_TIMEOUT, NamePrefix.of("billing/"));
     }
 
@@ -41,13 +43,13 @@ final class BareNameTest {
         start(Call.VERSION, Refusal.PREFIX_HIDES_STATE.because("it would hide news"));
 
         assertThatThrownBy(() -> publishTo("news").getNow(null)).hasMessageContaining("it would hide news");
-        assertThat(node.received(Call.Publish.class)).isEmpty();
+        assertThat(node.received(TopicCall.Publish.class)).isEmpty();
 
         assertThat(publishTo("../news")).isCompleted();
         assertThat(publishTo("billing/news")).isCompleted();
         assertThat(publishTo("news")).isCompleted();
-        assertThat(node.received(Call.CheckName.class))
-                .containsExactly(new Call.CheckName(StateName.parse("topic/billing/news"), "news"));
+        assertThat(node.received(SessionCall.CheckName.class))
+                .containsExactly(new SessionCall.CheckName(StateName.parse("topic/billing/news"), "news"));
     }
 
     @Test
@@ -56,7 +58,7 @@ final class BareNameTest {
 
         assertThat(publishTo("news")).isCompleted();
         assertThat(publishTo("news")).isCompleted();
-        assertThat(node.received(Call.CheckName.class)).hasSize(1);
+        assertThat(node.received(SessionCall.CheckName.class)).hasSize(1);
     }
 
     @Test
@@ -64,6 +66,6 @@ final class BareNameTest {
         start(Call.BARE_NAMES_VERSION - 1, new Answer.Done());
 
         assertThat(publishTo("news")).isCompleted();
-        assertThat(node.received(Call.CheckName.class)).isEmpty();
+        assertThat(node.received(SessionCall.CheckName.class)).isEmpty();
     }
 }

@@ -6,8 +6,10 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.QueueCall;
 import io.totemic.queue.data.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
@@ -19,21 +21,22 @@ final class ClientConsumerTest {
     @Test
     void shouldLeaveTheWaitingToTheHeartbeatsWhileItIsIdle() {
         final PlayedNode node = new PlayedNode(Call.VERSION);
-        node.answers =
-                call -> call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+        node.answers = call ->
+                call instanceof ConsumerCall.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
         TotemicClient.over(node).queue("mails", String.class).consume(1, job -> {});
 
         node.runFor(Duration.ofMinutes(1));
 
-        assertThat(node.received(Call.TakeJobs.class)).hasSize(1);
+        assertThat(node.received(ConsumerCall.TakeJobs.class)).hasSize(1);
         assertThat(node.heartbeat.consumers())
-                .containsExactly(node.received(Call.TakeJobs.class).get(0).consumer());
+                .containsExactly(
+                        node.received(ConsumerCall.TakeJobs.class).get(0).consumer());
 
         node.due = node.heartbeat.consumers();
         node.runFor(Duration.ofMillis(500));
 
-        assertThat(node.received(Call.TakeJobs.class))
-                .extracting(Call.TakeJobs::waitMs)
+        assertThat(node.received(ConsumerCall.TakeJobs.class))
+                .extracting(ConsumerCall.TakeJobs::waitMs)
                 .containsExactly(0L, 0L);
     }
 
@@ -42,31 +45,31 @@ final class ClientConsumerTest {
         final PlayedNode node = new PlayedNode(Call.RESTING_VERSION - 1);
         final TotemicClient client = TotemicClient.over(node);
         node.answers = call -> {
-            if (!(call instanceof Call.TakeJobs)) {
+            if (!(call instanceof ConsumerCall.TakeJobs)) {
                 return new Answer.Done();
             }
-            final boolean isBroken = node.received(Call.TakeJobs.class).size() == 3;
+            final boolean isBroken = node.received(ConsumerCall.TakeJobs.class).size() == 3;
             return isBroken ? null : new Answer.Jobs(0, 1, List.of(), List.of());
         };
 
         client.queue("mails", String.class).consume(1, job -> {});
         node.runFor(Duration.ofSeconds(1));
 
-        assertThat(node.received(Call.TakeJobs.class))
-                .extracting(Call.TakeJobs::waitMs)
+        assertThat(node.received(ConsumerCall.TakeJobs.class))
+                .extracting(ConsumerCall.TakeJobs::waitMs)
                 .startsWith(0L, null, null, 0L, null);
     }
 
     @Test
     void shouldSetNoTimeLimitForTheHandlersOfWork() {
         final PlayedNode node = new PlayedNode(Call.VERSION);
-        node.answers =
-                call -> call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+        node.answers = call ->
+                call instanceof ConsumerCall.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
 
         TotemicClient.over(node).queue("mails", String.class).work(2, job -> {});
         node.runFor(Duration.ofSeconds(1));
 
-        final Call.Consume consume = node.received(Call.Consume.class).get(0);
+        final QueueCall.Consume consume = node.received(QueueCall.Consume.class).get(0);
         assertThat(consume.slots()).isEqualTo(2);
         assertThat(consume.redelivery().ackWait()).isEqualTo(RetryPolicy.UNLIMITED);
     }

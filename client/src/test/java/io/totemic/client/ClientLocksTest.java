@@ -7,9 +7,12 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.replicated.Place;
@@ -28,7 +31,7 @@ final class ClientLocksTest {
     private final TotemicClient client = TotemicClient.over(node);
 
     private HeldLock lock() {
-        node.answers = call -> call instanceof Call.Acquire acquire
+        node.answers = call -> call instanceof LockCall.Acquire acquire
                 ? new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, new Place(1, 1), 1_000, null)
                 : new Answer.Done();
         node.runFor(Duration.ofMillis(100));
@@ -55,14 +58,14 @@ final class ClientLocksTest {
         client.map("stock", String.class, String.class).put("a", "b");
         node.runFor(Duration.ofSeconds(3));
 
-        assertThat(node.received(Call.Write.class)).isEmpty();
+        assertThat(node.received(MapCall.Write.class)).isEmpty();
     }
 
     /** The node would make the write after the release, but not after the end of the session. */
     @Test
     void shouldCloseItsSessionInsteadOfReleasingALockWhoseWriteIsStuck() {
         node.resumable = true;
-        node.isStuck = Call.Write.class::isInstance;
+        node.isStuck = MapCall.Write.class::isInstance;
         final HeldLock held = lock();
         client.map("stock", String.class, String.class).put("a", "b");
         node.runFor(Duration.ofMillis(100));
@@ -71,24 +74,24 @@ final class ClientLocksTest {
         client.closeAsync();
         node.runFor(Duration.ofSeconds(3));
 
-        assertThat(node.received(Call.Write.class)).hasSize(1);
-        assertThat(node.received(Call.Release.class)).isEmpty();
-        assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+        assertThat(node.received(MapCall.Write.class)).hasSize(1);
+        assertThat(node.received(LockCall.Release.class)).isEmpty();
+        assertThat(node.received(SessionCall.CloseSession.class)).hasSize(1);
     }
 
     @Test
     void shouldReleaseALockOnlyAtTheTimeoutOfAWriteWhoseConnectionHasBroken() {
         final HeldLock held = lock();
-        node.answers = call -> call instanceof Call.Write ? null : new Answer.Done();
+        node.answers = call -> call instanceof MapCall.Write ? null : new Answer.Done();
         client.map("stock", String.class, String.class).put("a", "b");
 
         held.close();
         node.runFor(Duration.ofSeconds(25));
-        assertThat(node.received(Call.Write.class)).hasSize(1);
-        assertThat(node.received(Call.Release.class)).isEmpty();
+        assertThat(node.received(MapCall.Write.class)).hasSize(1);
+        assertThat(node.received(LockCall.Release.class)).isEmpty();
 
         node.runFor(Duration.ofSeconds(10));
-        assertThat(node.received(Call.Release.class)).isNotEmpty();
+        assertThat(node.received(LockCall.Release.class)).isNotEmpty();
     }
 
     @Test
@@ -96,17 +99,17 @@ final class ClientLocksTest {
         final HeldLock held = lock();
         client.closeAsync();
         node.runFor(Duration.ofSeconds(2));
-        assertThat(node.received(Call.CloseSession.class)).isEmpty();
+        assertThat(node.received(SessionCall.CloseSession.class)).isEmpty();
 
         held.close();
         node.runFor(Duration.ofSeconds(1));
-        assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+        assertThat(node.received(SessionCall.CloseSession.class)).hasSize(1);
     }
 
     @ParameterizedTest
     @EnumSource
     void shouldSayWhyALockIsNotGranted(final LockTable.Reason reason) {
-        node.answers = call -> call instanceof Call.Acquire acquire
+        node.answers = call -> call instanceof LockCall.Acquire acquire
                 ? new Answer.Lock(acquire.id(), Answer.LockState.valueOf(reason.name()), null, 0, "in these words")
                 : new Answer.Done();
 
@@ -120,7 +123,8 @@ final class ClientLocksTest {
 
     @Test
     void shouldFailOnlyAcquireIfAnUnlimitedWaitFindsNoRoom() {
-        node.answers = call -> call instanceof Call.Acquire ? Refusal.TOO_MANY_LOCKS.because("no") : new Answer.Done();
+        node.answers =
+                call -> call instanceof LockCall.Acquire ? Refusal.TOO_MANY_LOCKS.because("no") : new Answer.Done();
 
         final var attempt = client.attempt("a", Mode.EXCLUSIVE, null);
         final var acquired = client.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
@@ -133,7 +137,7 @@ final class ClientLocksTest {
     @ParameterizedTest
     @CsvSource({"TOO_MANY_LOCKS, FULL", "NODE_BUSY, NOT_SERVING", "STATE_NOT_SERVING, NOT_SERVING"})
     void shouldNotCallALockBusyThatTheNodeDoesNotRequest(final Refusal code, final LockTable.Reason reason) {
-        node.answers = call -> call instanceof Call.Acquire ? code.because("no") : new Answer.Done();
+        node.answers = call -> call instanceof LockCall.Acquire ? code.because("no") : new Answer.Done();
 
         final var attempt = client.attempt("a", Mode.EXCLUSIVE, Duration.ZERO);
         node.runFor(Duration.ofSeconds(10));
@@ -144,7 +148,7 @@ final class ClientLocksTest {
 
     /** Each lease ends two seconds before the next one arrives. */
     private void renewTooSeldom() {
-        final long id = node.received(Call.Acquire.class).get(0).id();
+        final long id = node.received(LockCall.Acquire.class).get(0).id();
         for (int round = 0; round < 10; round++) {
             node.runFor(Duration.ofMillis(2_500));
             node.leases = List.of(new Answer.Lock(id, Answer.LockState.GRANTED, new Place(1, 1), 1_000, null));

@@ -6,8 +6,9 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.Reason;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
@@ -26,11 +27,11 @@ final class ClientTopicTest {
         final Place own = new Place(1, 4);
         final Place later = new Place(1, 5);
         node.answers = call -> {
-            if (call instanceof Call.ReadEvents) {
+            if (call instanceof TopicCall.ReadEvents) {
                 return new Answer.Events(later, null, List.of(), later, false);
             }
-            if (call instanceof Call.Publish) {
-                return node.received(Call.Publish.class).size() < 3
+            if (call instanceof TopicCall.Publish) {
+                return node.received(TopicCall.Publish.class).size() < 3
                         ? new Answer.NotDone(Reason.NOT_READY, "the ring is changing")
                         : new Answer.AtPlace(own);
             }

@@ -7,8 +7,11 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.async.JobObserver;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable;
 import io.totemic.replicated.Place;
@@ -30,10 +33,10 @@ final class ExitHookTest {
     @BeforeEach
     void grantAll() {
         node.answers = call -> {
-            if (call instanceof Call.Acquire acquire) {
+            if (call instanceof LockCall.Acquire acquire) {
                 return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, TOKEN, 4_500, null);
             }
-            return call instanceof Call.Publish ? new Answer.AtPlace(TOKEN) : new Answer.Done();
+            return call instanceof TopicCall.Publish ? new Answer.AtPlace(TOKEN) : new Answer.Done();
         };
         node.runFor(A_MOMENT);
     }
@@ -61,7 +64,7 @@ final class ExitHookTest {
         assertThat(exit).isCompleted();
         assertThat(earlier).isCompleted();
         assertThat(election.isLeader()).isFalse();
-        assertThat(node.received).last().isInstanceOf(Call.CloseSession.class);
+        assertThat(node.received).last().isInstanceOf(SessionCall.CloseSession.class);
         final CompletionStage<?> later = publish();
         node.runFor(Duration.ofSeconds(1));
         assertThat(later).isCompleted();
@@ -78,7 +81,7 @@ final class ExitHookTest {
         node.runFor(A_MOMENT);
 
         assertThat(exit).isCompleted();
-        assertThat(node.received(Call.CloseSession.class)).hasSize(1);
+        assertThat(node.received(SessionCall.CloseSession.class)).hasSize(1);
     }
 
     @Test
@@ -90,7 +93,8 @@ final class ExitHookTest {
 
         assertThat(exit).isCompleted();
         assertThat(lock.isHeld()).isTrue();
-        assertThat(node.received).noneMatch(call -> call instanceof Call.CloseSession || call instanceof Call.Release);
+        assertThat(node.received)
+                .noneMatch(call -> call instanceof SessionCall.CloseSession || call instanceof LockCall.Release);
     }
 
     @Test
@@ -103,6 +107,6 @@ final class ExitHookTest {
         node.runFor(Duration.ofSeconds(2));
 
         assertThat(election.isLeader()).isTrue();
-        assertThat(node.received(Call.CloseSession.class)).isEmpty();
+        assertThat(node.received(SessionCall.CloseSession.class)).isEmpty();
     }
 }

@@ -11,11 +11,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.NamePrefix;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One name for two servers of the JDK, which answer with the last byte of their address as their node. */
 @Timeout(30)
 final class HttpTransportTest {
-    private static final List<Call> CALLS = List.of(new Call.OpenSession(null));
+    private static final List<Call> CALLS = List.of(new SessionCall.OpenSession(null));
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final CompletableFuture<Void> nameServerIsBack = new CompletableFuture<>();

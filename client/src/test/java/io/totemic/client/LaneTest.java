@@ -7,9 +7,10 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.Refusal;
 import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
 import java.time.Duration;
@@ -53,8 +54,8 @@ final class LaneTest {
 
         assertFailed(first, "UNKNOWN");
         assertFailed(second, "NOT_READY");
-        assertThat(node.received(Call.Write.class)).hasSize(1);
-        assertThat(node.received(Call.Get.class)).hasSizeGreaterThan(1);
+        assertThat(node.received(MapCall.Write.class)).hasSize(1);
+        assertThat(node.received(MapCall.Get.class)).hasSizeGreaterThan(1);
     }
 
     @Test
@@ -71,6 +72,6 @@ final class LaneTest {
         map.put("a", "b").toCompletableFuture().cancel(false);
         node.runFor(A_WHILE);
 
-        assertThat(node.received(Call.Write.class)).isEmpty();
+        assertThat(node.received(MapCall.Write.class)).isEmpty();
     }
 }

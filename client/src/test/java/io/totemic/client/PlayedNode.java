@@ -4,11 +4,12 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class PlayedNode implements Transport {
     int openLines;
 
     /** The last heartbeat, and the consumers that the answers to heartbeats list. */
-    Call.Heartbeat heartbeat;
+    SessionCall.Heartbeat heartbeat;
 
     List<Long> due;
 
@@ -96,7 +97,7 @@ final class PlayedNode implements Transport {
             received.addAll(calls);
             return () -> {};
         }
-        final long delayMs = calls.get(0) instanceof Call.Heartbeat ? 500 : 10;
+        final long delayMs = calls.get(0) instanceof SessionCall.Heartbeat ? 500 : 10;
         return schedule(TimeUnit.MILLISECONDS.toNanos(delayMs), () -> onResponse.accept(respond(calls)));
     }
 
@@ -118,11 +119,11 @@ final class PlayedNode implements Transport {
     }
 
     private Response respond(final List<Call> calls) {
-        if (version == 1 && calls.get(0) instanceof Call.OpenSession open && open.version() != null) {
+        if (version == 1 && calls.get(0) instanceof SessionCall.OpenSession open && open.version() != null) {
             return new Failed(Failure.MALFORMED, "HTTP 400");
         }
         if (version < Call.RETRY_TIME_VERSION
-                && calls.get(0) instanceof Call.ResumeSession resume
+                && calls.get(0) instanceof SessionCall.ResumeSession resume
                 && resume.consumers().stream()
                         .anyMatch(kept -> kept.redelivery().retryFor() != null)) {
             return new Failed(Failure.MALFORMED, "HTTP 400");
@@ -140,17 +141,17 @@ final class PlayedNode implements Transport {
     }
 
     private Answer answer(final Call call) {
-        if (call instanceof Call.Heartbeat && lacksSession) {
+        if (call instanceof SessionCall.Heartbeat && lacksSession) {
             lacksSession = false;
             return Answer.SessionEnded.HERE;
         }
-        if (call instanceof Call.Heartbeat beat) {
+        if (call instanceof SessionCall.Heartbeat beat) {
             heartbeat = beat;
             return new Answer.Status(
                     ++lastStatus, isServing, false, leases, List.of(), List.of(), null, null, due, overloaded, null);
         }
         received.add(call);
-        return call instanceof Call.OpenSession && !isFull
+        return call instanceof SessionCall.OpenSession && !isFull
                 ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, resumable, null)
                 : answers.apply(call);
     }

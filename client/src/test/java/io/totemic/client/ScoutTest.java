@@ -6,9 +6,10 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ final class ScoutTest {
     private final Scout scout = new Scout(loop, session, (found, why) -> moves.add(why));
 
     private long looksFor(final StateName state) {
-        return node.received(Call.CheckStates.class).stream()
+        return node.received(SessionCall.CheckStates.class).stream()
                 .filter(call -> call.states().contains(state))
                 .count();
     }
@@ -75,7 +76,7 @@ final class ScoutTest {
         scout.onHindered(List.of());
         node.runFor(Duration.ofSeconds(5));
 
-        assertThat(node.received(Call.CheckStates.class)).isEmpty();
+        assertThat(node.received(SessionCall.CheckStates.class)).isEmpty();
     }
 
     @Test
@@ -87,10 +88,10 @@ final class ScoutTest {
             scout.pause();
             node.runFor(Duration.ofSeconds(5));
         }
-        assertThat(node.received(Call.CheckStates.class)).isEmpty();
+        assertThat(node.received(SessionCall.CheckStates.class)).isEmpty();
 
         node.runFor(Duration.ofSeconds(70));
-        assertThat(node.received(Call.CheckStates.class)).isNotEmpty();
+        assertThat(node.received(SessionCall.CheckStates.class)).isNotEmpty();
     }
 
     /** The own node lacks the map, and another serves it. Then the own node is asked again. */

@@ -6,8 +6,9 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.map.Reason;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -39,7 +40,7 @@ final class SearchTest {
     void shouldMakeOneNewLineInEachRoundAfterTheFirst() {
         final Search search = search();
         node.runFor(Duration.ofMillis(1_400));
-        assertThat(node.received(Call.CheckStates.class)).hasSize(9);
+        assertThat(node.received(SessionCall.CheckStates.class)).hasSize(9);
         assertThat(node.lines).isEqualTo(3 + 1 + 1);
 
         node.answers = call -> new Answer.Checked(2, List.of(), List.of(), null);

@@ -9,11 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -39,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A server of the JDK whose handshakes wait for the test. */
 @Timeout(60)
 final class SlowHandshakeTest {
-    private static final List<Call> CALLS = List.of(new Call.CheckStates(List.of()));
+    private static final List<Call> CALLS = List.of(new SessionCall.CheckStates(List.of()));
     private static final String PASSWORD = "secret";
 
     private final AtomicInteger handshakes = new AtomicInteger();

@@ -6,7 +6,7 @@ package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.ThreadStarter;
+import io.totemic.client.transport.ThreadStarter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;

@@ -7,10 +7,15 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.Reason;
 import io.totemic.queue.Redelivery;
 import io.totemic.replicated.Place;
@@ -42,7 +47,7 @@ final class VersionsTest {
         node.runFor(A_WHILE);
 
         assertThat(published).isCompletedWithValue(PLACE);
-        assertThat(node.received(Call.Publish.class).get(0).session()).isEqualTo(session);
+        assertThat(node.received(TopicCall.Publish.class).get(0).session()).isEqualTo(session);
     }
 
     @Test
@@ -56,7 +61,7 @@ final class VersionsTest {
 
         assertThatThrownBy(() -> fenced.getNow(null)).hasMessageContaining("upgrade");
         assertThat(plain).isCompletedWithValue(PLACE);
-        assertThat(node.received(Call.Write.class)).hasSize(1);
+        assertThat(node.received(MapCall.Write.class)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -64,7 +69,7 @@ final class VersionsTest {
     void shouldEndASubscriptionByTheCodeWhateverTheWordsAre(
             final int version, final String code, final boolean isEnded) {
         final PlayedNode node = new PlayedNode(version);
-        node.answers = call -> call instanceof Call.ReadEvents
+        node.answers = call -> call instanceof TopicCall.ReadEvents
                 ? new Answer.NotDone(Reason.REFUSED, code, "in other words")
                 : new Answer.Done();
         TotemicClient.over(node).topic("news", String.class).subscribe(From.oldest(), "", (place, key, value) -> {});
@@ -72,7 +77,7 @@ final class VersionsTest {
         node.received.clear();
         node.runFor(A_WHILE);
 
-        assertThat(node.received(Call.ReadEvents.class).isEmpty()).isEqualTo(isEnded);
+        assertThat(node.received(TopicCall.ReadEvents.class).isEmpty()).isEqualTo(isEnded);
     }
 
     @Test
@@ -84,14 +89,14 @@ final class VersionsTest {
         client.topic("", String.class).subscribe(From.oldest(), "", (place, key, value) -> {});
         node.runFor(A_WHILE);
 
-        assertThat(node.received).noneMatch(call -> call instanceof Call.Named || call instanceof Call.Acquire);
+        assertThat(node.received).noneMatch(call -> call instanceof Call.Named || call instanceof LockCall.Acquire);
     }
 
     @ParameterizedTest
     @CsvSource({"2, false", "3, true"})
     void shouldAskForChangesOnlyIfTheNodeCanTellThem(final int version, final boolean isAsked) {
         final PlayedNode node = new PlayedNode(version);
-        node.answers = call -> call instanceof Call.Scan scan
+        node.answers = call -> call instanceof MapCall.Scan scan
                 ? new Answer.Entries(PLACE, 0, List.of(), null, scan.since() == null ? null : false, null, null)
                 : new Answer.Done();
         final List<Boolean> wholes = new ArrayList<>();
@@ -101,7 +106,7 @@ final class VersionsTest {
                 .watchChanges("", PLACE, changes -> wholes.add(changes.isWhole()));
         node.runFor(A_WHILE);
 
-        assertThat(node.received(Call.Scan.class))
+        assertThat(node.received(MapCall.Scan.class))
                 .singleElement()
                 .matches(scan -> PLACE.equals(scan.since()) == isAsked);
         assertThat(wholes).containsExactly(!isAsked);
@@ -128,13 +133,15 @@ final class VersionsTest {
         final PlayedNode node = new PlayedNode(from);
         node.resumable = true;
         node.answers = call -> {
-            if (call instanceof Call.CheckStates) {
+            if (call instanceof SessionCall.CheckStates) {
                 return new Answer.Checked(1, List.of(), List.of(), null);
             }
-            if (call instanceof Call.ResumeSession) {
+            if (call instanceof SessionCall.ResumeSession) {
                 return new Answer.SessionOpened("s", 1, 10_000, to, true, null);
             }
-            return call instanceof Call.TakeJobs ? new Answer.Jobs(0, 1, List.of(), List.of()) : new Answer.Done();
+            return call instanceof ConsumerCall.TakeJobs
+                    ? new Answer.Jobs(0, 1, List.of(), List.of())
+                    : new Answer.Done();
         };
 
         TotemicClient.over(node)
@@ -146,8 +153,8 @@ final class VersionsTest {
         node.lacksSession = true;
         node.runFor(A_WHILE);
 
-        assertThat(node.received(Call.OpenSession.class)).hasSize(1);
-        assertThat(node.received(Call.ResumeSession.class).get(0).consumers())
+        assertThat(node.received(SessionCall.OpenSession.class)).hasSize(1);
+        assertThat(node.received(SessionCall.ResumeSession.class).get(0).consumers())
                 .singleElement()
                 .extracting(kept -> kept.redelivery().retryFor())
                 .isEqualTo(retryFor);

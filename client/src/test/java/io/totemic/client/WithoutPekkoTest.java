@@ -7,10 +7,16 @@ package io.totemic.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.RealTimeTransport;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.RealTimeTransport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockLostException;
@@ -61,7 +67,7 @@ final class WithoutPekkoTest {
 
         @Override
         public Runnable send(final int server, final List<Call> calls, final Consumer<Transport.Response> onResponse) {
-            final long delayNs = calls.get(0) instanceof Call.Heartbeat ? TimeUnit.MILLISECONDS.toNanos(100) : 0;
+            final long delayNs = calls.get(0) instanceof SessionCall.Heartbeat ? TimeUnit.MILLISECONDS.toNanos(100) : 0;
             return schedule(
                     delayNs,
                     () -> onResponse.accept(new Transport.Answered(
@@ -69,37 +75,37 @@ final class WithoutPekkoTest {
         }
 
         private Answer answer(final Call call) {
-            if (call instanceof Call.OpenSession) {
+            if (call instanceof SessionCall.OpenSession) {
                 return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null, null);
             }
-            if (call instanceof Call.Heartbeat) {
+            if (call instanceof SessionCall.Heartbeat) {
                 return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null, null);
             }
-            if (call instanceof Call.Acquire acquire) {
+            if (call instanceof LockCall.Acquire acquire) {
                 return new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, PLACE, 60_000, null);
             }
-            if (call instanceof Call.Write write) {
+            if (call instanceof MapCall.Write write) {
                 entries = write.changes().stream()
                         .filter(edit -> edit.value() != null)
                         .map(edit -> new Answer.Item(edit.key(), edit.value(), PLACE))
                         .toList();
                 return new Answer.Written(PLACE, true, null);
             }
-            if (call instanceof Call.PutJob put) {
+            if (call instanceof QueueCall.PutJob put) {
                 jobs = List.of(new Answer.ClaimedJob(1, put.id(), put.value(), 1, 0, 0, PLACE, null));
                 return new Answer.Effect(true, PLACE, null);
             }
-            if (call instanceof Call.TakeJobs take) {
+            if (call instanceof ConsumerCall.TakeJobs take) {
                 return new Answer.Jobs(1, 1, take.after() == 0 ? jobs : List.of(), List.of());
             }
-            if (call instanceof Call.Publish publish) {
+            if (call instanceof TopicCall.Publish publish) {
                 events = List.of(new Answer.Event(PLACE, publish.key(), publish.value()));
                 return new Answer.AtPlace(PLACE);
             }
-            if (call instanceof Call.ReadEvents read) {
+            if (call instanceof TopicCall.ReadEvents read) {
                 return new Answer.Events(Place.NONE, null, read.after() == null ? events : List.of(), PLACE, false);
             }
-            return call instanceof Call.ToMap
+            return call instanceof MapCall
                     ? Answer.Entries.of(PLACE, entries.size(), entries, null)
                     : new Answer.Done();
         }

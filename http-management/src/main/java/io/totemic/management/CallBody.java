@@ -4,7 +4,7 @@
  */
 package io.totemic.management;
 
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.management.server.CallHandler;
 import io.totemic.management.server.ParserRoom;
 import io.totemic.memory.ClientBudget;

@@ -4,9 +4,12 @@
  */
 package io.totemic.management;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LimitCall;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.Refusal;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.journal.ServiceMeter;
@@ -86,7 +89,7 @@ final class CallRecords {
                     && (outcome == Outcome.NOT_ALLOWED || outcome == Outcome.FULL)) {
                 warn(caller, "Refused " + name + " from " + caller + ": " + shown(withoutKey(calls.get(i), refusal)));
             } else if (calls.get(i) instanceof Call.ToState call
-                    && (call instanceof Call.SetLimits || Rights.destroys(call))
+                    && (call instanceof LimitCall.SetLimits || Rights.destroys(call))
                     && (outcome == Outcome.DONE || outcome == Outcome.UNKNOWN)) {
                 logDestruction(caller, call, outcome);
             }
@@ -95,14 +98,14 @@ final class CallRecords {
 
     /** A program may lock by the name of a customer, or by a secret. */
     private static String withoutKey(final Call call, final Answer.NotDone refusal) {
-        return call instanceof Call.Acquire acquire && acquire.key() != null && refusal.reason() != Reason.FULL
+        return call instanceof LockCall.Acquire acquire && acquire.key() != null && refusal.reason() != Reason.FULL
                 ? "it has no right to the key of this lock"
                 : refusal.explanation();
     }
 
     private void logDestruction(final Caller caller, final Call.ToState call, final Outcome outcome) {
         final String state = shown(call.state().toString());
-        final String deed = call instanceof Call.SetLimits set
+        final String deed = call instanceof LimitCall.SetLimits set
                 ? "set the limits of " + state + " to bytes=" + Objects.toString(set.bytes(), "kept") + " events="
                         + Objects.toString(set.events(), "kept") + " ageSeconds="
                         + Objects.toString(set.ageSeconds(), "kept")
@@ -130,7 +133,7 @@ final class CallRecords {
     }
 
     private static boolean isMeantToWait(final Call call) {
-        return ClientRoutes.waitsForNews(call) || call instanceof Call.Reserve;
+        return ClientRoutes.waitsForNews(call) || call instanceof MapCall.Reserve;
     }
 
     static Outcome outcomeOf(final Answer answer) {

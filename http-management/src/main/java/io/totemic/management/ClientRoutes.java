@@ -4,12 +4,15 @@
  */
 package io.totemic.management;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.journal.ServiceMeter;
@@ -301,14 +304,16 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     }
 
     private static boolean keepsSession(final Call call) {
-        return call instanceof Call.Heartbeat
-                || call instanceof Call.ResumeSession
-                || call instanceof Call.CloseSession;
+        return call instanceof SessionCall.Heartbeat
+                || call instanceof SessionCall.ResumeSession
+                || call instanceof SessionCall.CloseSession;
     }
 
     /** These calls keep no more than a few short fields of their body. */
     static boolean waitsForNews(final Call call) {
-        return call instanceof Call.Heartbeat || call instanceof Call.Acquire || call instanceof Call.TakeJobs;
+        return call instanceof SessionCall.Heartbeat
+                || call instanceof LockCall.Acquire
+                || call instanceof ConsumerCall.TakeJobs;
     }
 
     /** The memory that an answer takes while it is written. One byte of a value can become 14 bytes of JSON. */

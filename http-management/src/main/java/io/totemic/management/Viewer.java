@@ -4,7 +4,7 @@
  */
 package io.totemic.management;
 
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.gateway.Rights;
 import io.totemic.spi.StateTypes;
 import java.util.List;

@@ -7,7 +7,7 @@ package io.totemic.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.journal.ServedCertificate;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.Credentials;

@@ -19,7 +19,7 @@ import com.networknt.schema.InputFormat;
 import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.gateway.Gateway;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,9 +4,10 @@
  */
 package io.totemic.spi;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +84,7 @@ public interface ClientRequests {
 
     /** The session has come from another node, where it has used this state, and says what it still has. */
     default void onResumed(
-            final Call.ResumeSession call,
+            final SessionCall.ResumeSession call,
             final StateName name,
             final OpenState state,
             final Session session,

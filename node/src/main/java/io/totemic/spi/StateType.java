@@ -6,7 +6,7 @@ package io.totemic.spi;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
 import io.totemic.replicated.StateKind;
 import java.util.List;
 import java.util.Map;

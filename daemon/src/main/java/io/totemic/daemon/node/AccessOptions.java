@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.client.wire.SavedText;
+import io.totemic.client.credentials.SavedText;
 import io.totemic.daemon.setup.HostFolder;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;

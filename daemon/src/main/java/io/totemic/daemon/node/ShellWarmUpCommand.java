@@ -5,7 +5,7 @@
 package io.totemic.daemon.node;
 
 import io.totemic.Instrumentation;
-import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.credentials.ClientFolder;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.process.ExitStatus;

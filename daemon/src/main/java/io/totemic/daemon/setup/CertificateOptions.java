@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.setup;
 
-import io.totemic.client.wire.SavedText;
+import io.totemic.client.credentials.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;

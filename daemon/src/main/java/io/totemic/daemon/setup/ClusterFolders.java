@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.setup;
 
-import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.credentials.ClientFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

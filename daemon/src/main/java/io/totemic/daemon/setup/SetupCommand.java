@@ -4,7 +4,7 @@
  */
 package io.totemic.daemon.setup;
 
-import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.credentials.ClientFolder;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.KeySource;
 import io.totemic.daemon.keys.KeyFile;

@@ -4,9 +4,9 @@
  */
 package io.totemic.daemon.setup;
 
-import io.totemic.client.wire.ClientFolder;
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.ClientFolder;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;

@@ -10,7 +10,7 @@ import io.totemic.UnreadableMessageException;
 import io.totemic.async.Deadline;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.map.Entry;

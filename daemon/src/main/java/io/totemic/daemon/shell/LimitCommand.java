@@ -12,8 +12,8 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.budget.Fill;
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.LimitCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.replicated.StateLimits;
 import java.io.IOException;
@@ -79,7 +79,7 @@ public final class LimitCommand extends EntryCommand {
         }
         if (wanted != null) {
             // The call refuses limits that this kind of state cannot have, which is a mistake in the options.
-            final var unused = new Call.SetLimits(state, false, null, wanted);
+            final var unused = new LimitCall.SetLimits(state, false, null, wanted);
         }
         return super.prepare(builder);
     }

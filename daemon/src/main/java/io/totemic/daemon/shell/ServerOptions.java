@@ -6,7 +6,7 @@ package io.totemic.daemon.shell;
 
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.credentials.ClientFolder;
 import io.totemic.daemon.process.DurationConverter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,7 +5,7 @@
 package io.totemic.daemon.shell;
 
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.wire.WireJson;
+import io.totemic.clientprotocol.WireJson;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.helpers.NOP_FallbackServiceProvider;

@@ -6,10 +6,10 @@ package io.totemic.daemon.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.totemic.client.wire.ClientFolder;
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TlsSocket;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.ClientFolder;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
+import io.totemic.client.transport.TlsSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

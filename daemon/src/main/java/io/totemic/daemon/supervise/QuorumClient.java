@@ -7,7 +7,7 @@ package io.totemic.daemon.supervise;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.wire.HttpReply;
+import io.totemic.client.transport.HttpReply;
 import io.totemic.management.status.NodeQuestion;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;

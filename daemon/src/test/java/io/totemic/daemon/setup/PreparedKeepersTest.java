@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import io.totemic.management.access.PemFiles;

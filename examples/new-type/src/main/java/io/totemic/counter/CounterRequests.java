@@ -5,9 +5,9 @@
 package io.totemic.counter;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.replicated.engine.Draft;
 import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.ClientRequests;

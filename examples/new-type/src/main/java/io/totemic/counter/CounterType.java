@@ -6,7 +6,7 @@ package io.totemic.counter;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.StateKind;

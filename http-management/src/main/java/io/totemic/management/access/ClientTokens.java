@@ -4,8 +4,8 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.TokenLine;
+import io.totemic.clientprotocol.Call;
 import io.totemic.gateway.Rights;
 import java.nio.file.Path;
 import java.util.ArrayList;

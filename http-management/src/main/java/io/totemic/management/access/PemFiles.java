@@ -5,9 +5,9 @@
 package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.client.wire.Pem;
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TrustedFile;
+import io.totemic.client.credentials.Pem;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TrustedFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

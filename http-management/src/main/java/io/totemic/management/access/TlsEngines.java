@@ -6,7 +6,7 @@ package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.calls.OwnProps;
-import io.totemic.client.wire.SavedText;
+import io.totemic.client.credentials.SavedText;
 import io.totemic.journal.HostConditions;
 import io.totemic.journal.ServedCertificate;
 import io.totemic.log.NodeLoggers;

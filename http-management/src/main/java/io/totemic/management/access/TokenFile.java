@@ -4,8 +4,8 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
 import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;

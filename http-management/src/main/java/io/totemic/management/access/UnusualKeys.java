@@ -4,7 +4,7 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.client.wire.Pem;
+import io.totemic.client.credentials.Pem;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.PrivateKey;

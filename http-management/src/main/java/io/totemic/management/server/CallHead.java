@@ -4,7 +4,7 @@
  */
 package io.totemic.management.server;
 
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Locale;

@@ -4,7 +4,7 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.client.wire.HttpReply;
+import io.totemic.client.transport.HttpReply;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

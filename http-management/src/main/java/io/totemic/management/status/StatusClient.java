@@ -4,11 +4,11 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.client.wire.ClientFolder;
-import io.totemic.client.wire.HttpReply;
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TlsSocket;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.ClientFolder;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
+import io.totemic.client.transport.HttpReply;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -6,7 +6,7 @@ package io.totemic.management.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
 import io.totemic.gateway.Rights;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Pem;
+import io.totemic.client.credentials.Pem;
 import io.totemic.journal.ServedCertificate;
 import java.io.IOException;
 import java.net.URL;

@@ -7,8 +7,8 @@ package io.totemic.management.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.SavedText;
-import io.totemic.client.wire.TokenLine;
+import io.totemic.client.credentials.SavedText;
+import io.totemic.client.credentials.TokenLine;
 import io.totemic.gateway.Rights;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -7,7 +7,7 @@ package io.totemic.management.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.journal.ServiceMeter;
 import io.totemic.management.Identity;
 import io.totemic.waits.Waits;

@@ -8,7 +8,7 @@ import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
 import io.totemic.async.Activities;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.TypedQueue;

@@ -6,7 +6,7 @@ package io.totemic.spring;
 
 import io.totemic.client.ClientBuilder;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.ClientFolder;
+import io.totemic.client.credentials.ClientFolder;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;

@@ -4,11 +4,13 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.map.EncodedKey;
@@ -110,7 +112,7 @@ final class ClientSession {
         return TimeUnit.MILLISECONDS.toNanos(waitMs == null ? mostMs : Math.max(0, Math.min(waitMs, mostMs)));
     }
 
-    void onHeartbeat(final Question question, final Call.Heartbeat call, final long nowNs) {
+    void onHeartbeat(final Question question, final SessionCall.Heartbeat call, final long nowNs) {
         if (heartbeat != null) {
             heartbeat.question.refuse(Refusal.HEARTBEAT_REPLACED, "a later heartbeat has replaced this one");
         }
@@ -120,7 +122,7 @@ final class ClientSession {
         activeAtNs = nowNs;
     }
 
-    void onAcquire(final Question question, final Call.Acquire call, final TableCalls table, final long arrivedNs) {
+    void onAcquire(final Question question, final LockCall.Acquire call, final TableCalls table, final long arrivedNs) {
         if (!locks.containsKey(call.id()) && locks.size() >= Limits.LOCKS_IN_SESSION_MAX) {
             question.refuse(
                     Refusal.TOO_MANY_LOCKS,
@@ -144,12 +146,12 @@ final class ClientSession {
     }
 
     /** Takes over a request that the client has made on an earlier node. */
-    void keep(final Call.KeptLock kept, final TableCalls table, final Visit visit) {
+    void keep(final SessionCall.KeptLock kept, final TableCalls table, final Visit visit) {
         final var guest = Optional.of(new ProxyLock.OfGuest(visit, kept.id(), kept.held()));
         locks.computeIfAbsent(kept.id(), absent -> new SessionLock(kept.toCall(id), table, guest, ofTypes.onNews()));
     }
 
-    Answer onPublish(final Call.PublishValue call) {
+    Answer onPublish(final LockCall.PublishValue call) {
         final SessionLock lock = locks.get(call.id());
         if (lock == null || lock.call.election() == null) {
             return Refusal.NO_SUCH_ID.because("the session stands in no election with id " + call.id());

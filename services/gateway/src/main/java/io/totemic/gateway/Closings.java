@@ -4,9 +4,9 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

@@ -6,10 +6,11 @@ package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.WireJson;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.WireJson;
 import io.totemic.map.Reason;
 import io.totemic.memory.SharedLimit;
 import io.totemic.spi.StateTypes;
@@ -104,8 +105,8 @@ public final class Gateway implements AutoCloseable {
         // Leases must be renewed also while writers keep the node busy.
         final boolean isUrgent = calls.size() == 1
                 && (calls.get(0) instanceof Call.InSession
-                        || calls.get(0) instanceof Call.CheckStates
-                        || calls.get(0) instanceof Call.ResumeSession);
+                        || calls.get(0) instanceof SessionCall.CheckStates
+                        || calls.get(0) instanceof SessionCall.ResumeSession);
         final long batch = lastBatch.incrementAndGet();
         if (admit(batch, rights.name(), answers, isUrgent)) {
             actor.tell(new GatewaySignal.Batch(questions));

@@ -8,11 +8,13 @@ import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.log.NodeLoggers;
 import io.totemic.map.Reason;
@@ -314,7 +316,8 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         }
         stateCalls.types().values().forEach(ClientRequests::onBatchOver);
         arrival.questions.stream()
-                .filter(question -> question.call() instanceof Call.InSession || question.call() instanceof Call.Attach)
+                .filter(question ->
+                        question.call() instanceof Call.InSession || question.call() instanceof SessionCall.Attach)
                 .map(question -> sessions.find(sessionOf(question.call())))
                 .filter(Objects::nonNull)
                 .distinct()
@@ -344,11 +347,11 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private void refuseIfHopeless(final Question question) {
         final Call call = question.call();
-        final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof Call.Acquire;
+        final boolean isNewWork = !(call instanceof Call.InSession) || call instanceof LockCall.Acquire;
         final Optional<String> forbidden = question.rights().refusalOf(call);
         if (forbidden.isPresent()) {
             question.refuse(Refusal.NOT_ALLOWED, forbidden.get());
-        } else if (call instanceof Call.CloseSession close
+        } else if (call instanceof SessionCall.CloseSession close
                 && SessionId.parse(close.session()).isPresent()) {
             refuseNewWork(question);
         } else if (needsIdentity(call)) {
@@ -364,7 +367,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
             question.refuse(Refusal.NODE_LEAVING, "the node is leaving");
         } else if (isNewWork && (isLeaving || !isServing())) {
             refuseNewWork(question);
-        } else if (call instanceof Call.Acquire && !expectsClients && isAlone()) {
+        } else if (call instanceof LockCall.Acquire && !expectsClients && isAlone()) {
             question.refuse(
                     Refusal.CLIENTS_NOT_EXPECTED,
                     "the only node of a cluster grants locks to clients only with " + ProxyLock.EXPECTED + " = on");
@@ -374,7 +377,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     /** The lease may come a moment before the identity, without which a client would not notice a restore. */
     private boolean needsIdentity(final Call call) {
         final Keeping keeper = NodeServices.of(node).registry().keeping();
-        return (call instanceof Call.OpenSession || call instanceof Call.ResumeSession)
+        return (call instanceof SessionCall.OpenSession || call instanceof SessionCall.ResumeSession)
                 && keeper.host() == Keeping.Host.DAEMON
                 && !keeper.hasHadQuorum()
                 && isServing()
@@ -382,9 +385,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
     }
 
     private static boolean seeksAdmission(final Call call) {
-        return call instanceof Call.OpenSession
-                || call instanceof Call.CheckStates
-                || call instanceof Call.ResumeSession;
+        return call instanceof SessionCall.OpenSession
+                || call instanceof SessionCall.CheckStates
+                || call instanceof SessionCall.ResumeSession;
     }
 
     private void refuseNewWork(final Question question) {
@@ -400,7 +403,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         final ClientSession session = sessions.find(sessionOf(question.call()));
         return session != null
                 && session.owner.admits(question.call(), question.rights(), clock.nowNs())
-                && (session.endedBecause().isEmpty() || question.call() instanceof Call.CloseSession);
+                && (session.endedBecause().isEmpty() || question.call() instanceof SessionCall.CloseSession);
     }
 
     private static Answer endOf(final ClientSession session, final Rights rights) {
@@ -417,37 +420,39 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         final Call call = question.call();
         final ClientSession session = sessions.find(sessionOf(call));
         final Optional<SessionId> closed =
-                call instanceof Call.CloseSession close ? SessionId.parse(close.session()) : Optional.empty();
+                call instanceof SessionCall.CloseSession close ? SessionId.parse(close.session()) : Optional.empty();
         if (call instanceof Call.ToState toState) {
             states.find(toState.state())
                     .ifPresentOrElse(
                             state -> stateCalls.make(question, state, Optional.ofNullable(session), link, arrivedNs),
                             () -> states.refuseAbsent(question, toState));
-        } else if (call instanceof Call.OpenSession open) {
+        } else if (call instanceof SessionCall.OpenSession open) {
             question.answer(sessions.refusalOfSession(question.rights())
                     .orElseGet(() -> sessions.open(open, question.rights(), canSessionsLast(), clock.nowNs())));
-        } else if (call instanceof Call.CheckStates || call instanceof Call.ResumeSession) {
+        } else if (call instanceof SessionCall.CheckStates || call instanceof SessionCall.ResumeSession) {
             question.answer(resumptions
                     .delay()
                     .<Answer>map(Refusal.STATE_NOT_SERVING::because)
                     .orElseGet(() -> admit(question)));
-        } else if (call instanceof Call.CheckName check) {
+        } else if (call instanceof SessionCall.CheckName check) {
             states.checkName(question, check);
-        } else if (call instanceof Call.GetLeader get) {
+        } else if (call instanceof LockCall.GetLeader get) {
             states.tellLeader(question, get);
         } else if (closed.isPresent()) {
             closings.add(
-                    question, sessions.close(closed.get(), (Call.CloseSession) call, question.rights()), arrivedNs);
+                    question,
+                    sessions.close(closed.get(), (SessionCall.CloseSession) call, question.rights()),
+                    arrivedNs);
         } else {
             makeInSession(question, session, arrivedNs);
         }
     }
 
     private Answer admit(final Question question) {
-        return question.call() instanceof Call.ResumeSession resume
+        return question.call() instanceof SessionCall.ResumeSession resume
                 ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
                 : resumptions.check(
-                        ((Call.CheckStates) question.call())
+                        ((SessionCall.CheckStates) question.call())
                                 .states().stream()
                                         .filter(state ->
                                                 state.equals(StateName.LOCKS) || question.mayRead(state.name()))
@@ -457,15 +462,15 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private void makeInSession(final Question question, final ClientSession session, final long arrivedNs) {
         final Call call = question.call();
-        if (call instanceof Call.Heartbeat heartbeat) {
+        if (call instanceof SessionCall.Heartbeat heartbeat) {
             session.onHeartbeat(question, heartbeat, clock.nowNs());
-        } else if (call instanceof Call.Acquire acquire) {
+        } else if (call instanceof LockCall.Acquire acquire) {
             acquire(question, acquire, session, arrivedNs);
-        } else if (call instanceof Call.Release release) {
+        } else if (call instanceof LockCall.Release release) {
             session.onRelease(question, release.id(), arrivedNs);
-        } else if (call instanceof Call.Downgrade downgrade) {
+        } else if (call instanceof LockCall.Downgrade downgrade) {
             session.onDowngrade(question, downgrade.id(), arrivedNs);
-        } else if (call instanceof Call.PublishValue publish) {
+        } else if (call instanceof LockCall.PublishValue publish) {
             question.answer(session.onPublish(publish));
         } else if (call instanceof Call.ToWatch watch) {
             question.answer(session.onWatch(new Watches.Watch(
@@ -476,17 +481,17 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                     .ifPresentOrElse(
                             waiting -> session.onWaiting(question, waiting, arrivedNs),
                             () -> question.refuse(Reason.REFUSED, "this node lacks the jar for this call"));
-        } else if (call instanceof Call.Unwatch unwatch) {
+        } else if (call instanceof SessionCall.Unwatch unwatch) {
             session.onUnwatch(unwatch.id());
             question.answer(new Answer.Done());
-        } else if (call instanceof Call.CloseSession) {
+        } else if (call instanceof SessionCall.CloseSession) {
             sessions.end(session, Visit.Ending.CLOSED);
             question.answer(new Answer.Done());
         }
     }
 
     private void acquire(
-            final Question question, final Call.Acquire call, final ClientSession session, final long arrivedNs) {
+            final Question question, final LockCall.Acquire call, final ClientSession session, final long arrivedNs) {
         sessions.refusalOfLocks(question.rights(), 1).ifPresent(question::answer);
         if (session.visits.isPresent() && !Limits.isId(call.id())) {
             question.refuse(Reason.REFUSED, "id must be 0.." + Limits.NUMBER_MAX);

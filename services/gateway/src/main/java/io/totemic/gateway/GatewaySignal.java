@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 

@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.spi.ClientRequests;
 import java.util.Collection;
 import java.util.List;
@@ -29,7 +29,7 @@ final class Inboxes {
         this.session = session;
     }
 
-    void onHeartbeat(final Call.Heartbeat call, final long nowNs) {
+    void onHeartbeat(final SessionCall.Heartbeat call, final long nowNs) {
         named = call.consumers();
         if (named != null && !named.isEmpty()) {
             all().forEach((number, inbox) -> {

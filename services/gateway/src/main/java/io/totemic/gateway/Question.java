@@ -4,9 +4,9 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Refusal;
 import io.totemic.map.Reason;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
+import io.totemic.clientprotocol.Answer;
 import io.totemic.replicated.Place;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -5,10 +5,11 @@
 package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.engine.TableCalls;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
@@ -64,7 +65,7 @@ final class Resumptions {
     }
 
     /** The rights that the session has used on its earlier nodes, as far as it still has anything by them. */
-    static List<Call.Access> accessesOf(final Call.ResumeSession call) {
+    static List<Call.Access> accessesOf(final SessionCall.ResumeSession call) {
         return Stream.concat(
                         call.states().stream().map(StateName::toUse),
                         call.locks().stream()
@@ -74,8 +75,8 @@ final class Resumptions {
     }
 
     /** Makes this node the host of the session in each of its states, with the locks and consumers that it lists. */
-    void resume(final Call.ResumeSession call, final ClientSession session, final Visits visits) {
-        final Map<StateName, List<Call.KeptLock>> locks = call.locks().stream()
+    void resume(final SessionCall.ResumeSession call, final ClientSession session, final Visits visits) {
+        final Map<StateName, List<SessionCall.KeptLock>> locks = call.locks().stream()
                 .collect(Collectors.groupingBy(lock -> lock.toCall(session.id).table()));
         for (final StateName name : new LinkedHashSet<>(call.states())) {
             final OpenState state =

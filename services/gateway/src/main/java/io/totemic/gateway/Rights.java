@@ -5,7 +5,7 @@
 package io.totemic.gateway;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
 import java.util.List;
 import java.util.Optional;
 

@@ -4,11 +4,11 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.spi.ClientRequests;

@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.spi.Visit;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

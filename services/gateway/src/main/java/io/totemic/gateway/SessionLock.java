@@ -4,8 +4,8 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.LockCall;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
@@ -22,7 +22,7 @@ final class SessionLock {
     /** A lease is renewed when a quarter of it is over. */
     private static final int RENEWALS = 4;
 
-    final Call.Acquire call;
+    final LockCall.Acquire call;
     final TableCalls table;
     final ProxyLock proxy;
     private final Optional<Visit> visit;
@@ -32,7 +32,7 @@ final class SessionLock {
 
     /** {@code guest} is empty if the session ends with this node. */
     SessionLock(
-            final Call.Acquire call,
+            final LockCall.Acquire call,
             final TableCalls table,
             final Optional<ProxyLock.OfGuest> guest,
             final Runnable onChange) {
@@ -48,7 +48,7 @@ final class SessionLock {
                 onChange);
     }
 
-    boolean isRepeatedBy(final Call.Acquire other) {
+    boolean isRepeatedBy(final LockCall.Acquire other) {
         return Objects.equals(call.key(), other.key())
                 && Objects.equals(call.election(), other.election())
                 && call.shared() == other.shared();

@@ -4,7 +4,9 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.SessionCall;
 import java.util.HashSet;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -55,7 +57,7 @@ final class SessionOwner {
             isRevoked |= nowNs - lackingSinceNs.getAsLong() >= WITHDRAWN_AFTER_NS;
         }
         if (isRevoked) {
-            return call instanceof Call.Release || call instanceof Call.CloseSession;
+            return call instanceof LockCall.Release || call instanceof SessionCall.CloseSession;
         }
         call.access().flatMap(rights::grantOf).ifPresent(used::add);
         return true;

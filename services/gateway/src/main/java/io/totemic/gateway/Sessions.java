@@ -5,10 +5,11 @@
 package io.totemic.gateway;
 
 import io.totemic.TotemicNode;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.memory.SharedLimit;
 import io.totemic.protocol.ClusterId;
 import io.totemic.replicated.StateKind;
@@ -110,7 +111,7 @@ final class Sessions {
     }
 
     /** {@code canLast} says whether all nodes of the ring know sessions that outlive their node. */
-    Answer open(final Call.OpenSession call, final Rights rights, final boolean canLast, final long nowNs) {
+    Answer open(final SessionCall.OpenSession call, final Rights rights, final boolean canLast, final long nowNs) {
         final int version = Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION));
         final UUID secret = door.secrets.get();
         if (call.timeoutMs() == null || !canLast) {
@@ -121,7 +122,7 @@ final class Sessions {
                 add(id.toString(), secret, rights, Optional.of(id.identity(rights, call.name())), nowNs), version);
     }
 
-    Answer resume(final Call.ResumeSession call, final Rights rights, final boolean canLast, final long nowNs) {
+    Answer resume(final SessionCall.ResumeSession call, final Rights rights, final boolean canLast, final long nowNs) {
         final SessionId id = SessionId.parse(call.session())
                 .map(last -> last.inEpoch(call.epoch()))
                 .orElse(null);
@@ -184,7 +185,7 @@ final class Sessions {
     }
 
     /** Closes a lasting session in any epoch, even if this node has never had it. "Done" waits for its states. */
-    CompletionStage<Answer> close(final SessionId id, final Call.CloseSession call, final Rights rights) {
+    CompletionStage<Answer> close(final SessionId id, final SessionCall.CloseSession call, final Rights rights) {
         final Visit.Identity identity = id.identity(rights, null);
         final Set<StateName> names = new LinkedHashSet<>(Objects.requireNonNullElse(call.states(), List.of()));
         final ClientSession here = lastingByKey.get(identity.key());

@@ -5,10 +5,12 @@
 package io.totemic.gateway;
 
 import io.totemic.async.LockScope;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LimitCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.NotDoneException;
 import io.totemic.replicated.StateKind;
 import io.totemic.replicated.StateLimits;
@@ -49,17 +51,17 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, Re
             final WriteChain.Link link) {
         final Visits visits = session.flatMap(known -> known.visits).orElse(null);
         final Call.Once once = call instanceof Call.Numbered write ? write.once() : null;
-        if (visits == null && (once != null || call instanceof Call.Attach)) {
+        if (visits == null && (once != null || call instanceof SessionCall.Attach)) {
             return ClientRequests.Running.of(
                     Refusal.NOT_RESUMABLE.because("this needs a session that was opened as resumable"));
         }
-        if (call instanceof Call.Attach attach) {
+        if (call instanceof SessionCall.Attach attach) {
             return attach(visits, attach, state);
         }
-        if (call instanceof Call.SetLimits set) {
+        if (call instanceof LimitCall.SetLimits set) {
             return setLimits(set, state);
         }
-        if (call instanceof Call.GetLimits) {
+        if (call instanceof LimitCall.GetLimits) {
             final StateLimits limits = state.limits();
             return ClientRequests.Running.of(state.obstacle()
                     .<Answer>map(why -> Refusal.STATE_NOT_SERVING.because(call.state() + " does not serve: " + why))
@@ -79,13 +81,13 @@ record StateCalls(Map<StateKind, ClientRequests> types, RunningCalls running, Re
                 .orElseGet(() -> ClientRequests.Running.of(notAttached(call.state())));
     }
 
-    private static ClientRequests.Running setLimits(final Call.SetLimits call, final OpenState state) {
+    private static ClientRequests.Running setLimits(final LimitCall.SetLimits call, final OpenState state) {
         final CompletionStage<Void> stored = state.setLimits(call.toLimits());
         return new ClientRequests.Running(stored.thenApply(done -> new Answer.Done()), stored.toCompletableFuture());
     }
 
     /** The attachment goes on after the time of the call, whose answer then says what the state is waiting for. */
-    private ClientRequests.Running attach(final Visits visits, final Call.Attach call, final OpenState state) {
+    private ClientRequests.Running attach(final Visits visits, final SessionCall.Attach call, final OpenState state) {
         final CompletableFuture<Answer> interest = new CompletableFuture<>();
         final CompletableFuture<Answer> timedOut =
                 interest.exceptionally(cancelled -> Refusal.STATE_NOT_SERVING.because(call.state() + " does not serve: "

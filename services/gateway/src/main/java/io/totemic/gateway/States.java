@@ -6,10 +6,12 @@ package io.totemic.gateway;
 
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockType;
@@ -97,7 +99,7 @@ final class States {
 
     /** Returns whether the question need not wait: its states take calls, or it has been refused. */
     boolean prepare(final Question question, final long nowNs) {
-        if (question.call() instanceof Call.ResumeSession call) {
+        if (question.call() instanceof SessionCall.ResumeSession call) {
             final List<StateName> tables = call.locks().stream()
                     .map(lock -> lock.toCall(call.session()).table())
                     .distinct()
@@ -122,7 +124,7 @@ final class States {
     }
 
     private static Optional<StateName> tableOf(final Call call) {
-        return (call instanceof Call.Attach attach ? Optional.of(attach.state()) : call.attachesTo())
+        return (call instanceof SessionCall.Attach attach ? Optional.of(attach.state()) : call.attachesTo())
                 .filter(StateName::isTable);
     }
 
@@ -243,7 +245,7 @@ final class States {
     }
 
     /** A token that may not read the state with the bare name must not learn whether that exists. */
-    void checkName(final Question question, final Call.CheckName call) {
+    void checkName(final Question question, final SessionCall.CheckName call) {
         final StateName state = call.state();
         final Optional<String> delay = NodeServices.of(node).registry().reasonOf(Keeping.KEEPERS);
         if (keeping.isEmpty() || find(state).isPresent() || !question.mayRead(call.bareName())) {
@@ -261,7 +263,7 @@ final class States {
     }
 
     /** Answers who leads. Nobody does in an election that no node has open. */
-    void tellLeader(final Question question, final Call.GetLeader call) {
+    void tellLeader(final Question question, final LockCall.GetLeader call) {
         final ReplicaRegistry registry = NodeServices.of(node).registry();
         final Optional<String> delay =
                 registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));

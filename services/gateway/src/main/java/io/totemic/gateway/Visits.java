@@ -5,11 +5,11 @@
 package io.totemic.gateway;
 
 import io.totemic.async.LockScope;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.Visit;
 import java.util.LinkedHashMap;
@@ -70,7 +70,7 @@ final class Visits implements LockScope.Holding {
     }
 
     /** Completes when the session is a guest of the state, or will not be in this epoch. */
-    CompletionStage<Answer> attach(final Call.Attach call, final OpenState state) {
+    CompletionStage<Answer> attach(final SessionCall.Attach call, final OpenState state) {
         if (!state.hasGuests()) {
             return CompletableFuture.completedFuture(
                     Refusal.NOT_RESUMABLE.because(call.state() + " knows no sessions"));

@@ -4,7 +4,7 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.data.Bytes;
 import io.totemic.memory.SharedLimit;
 import io.totemic.replicated.Place;

@@ -4,8 +4,8 @@
  */
 package io.totemic.gateway;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.StateName;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -6,9 +6,10 @@ package io.totemic.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.MapStore;
 import io.totemic.map.data.Bytes;
@@ -37,15 +38,15 @@ final class ClientSessionTest {
     }
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
-        final Call.Heartbeat call = new Call.Heartbeat("s", waitMs);
+        final SessionCall.Heartbeat call = new SessionCall.Heartbeat("s", waitMs);
         final Question question = new Question(call, Rights.ALL, () -> "", new CompletableFuture<>());
         session.onHeartbeat(question, call, 0);
         return question.answer();
     }
 
     private CompletableFuture<Answer> takeJobs() {
-        final Question question =
-                new Question(new Call.TakeJobs("s", 1, 0, null), Rights.ALL, () -> "", new CompletableFuture<>());
+        final Question question = new Question(
+                new ConsumerCall.TakeJobs("s", 1, 0, null), Rights.ALL, () -> "", new CompletableFuture<>());
         session.onWaiting(question, new ClientRequests.Waiting(null, () -> false, Answer.Done::new), 0);
         return question.answer();
     }

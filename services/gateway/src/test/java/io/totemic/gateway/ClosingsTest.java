@@ -6,9 +6,9 @@ package io.totemic.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.SessionCall;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ final class ClosingsTest {
     private final Closings closings = new Closings();
     private final CompletableFuture<Answer> outcome = new CompletableFuture<>();
     private final Question question =
-            new Question(new Call.CloseSession("s"), Rights.ALL, () -> "", new CompletableFuture<>());
+            new Question(new SessionCall.CloseSession("s"), Rights.ALL, () -> "", new CompletableFuture<>());
 
     @Test
     void shouldAnswerAsSoonAsTheStatesHaveConfirmed() {

@@ -6,8 +6,9 @@ package io.totemic.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.QueueCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.spi.ClientRequests;
@@ -21,8 +22,8 @@ import org.junit.jupiter.api.Test;
 final class RunningCallsTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final Call WRITE = new Call.CancelJob("mails", false, 2_000L, "s", "a");
-    private static final Call READ = new Call.CountJobs("mails", false, 2_000L, null, null);
+    private static final Call WRITE = new QueueCall.CancelJob("mails", false, 2_000L, "s", "a");
+    private static final Call READ = new QueueCall.CountJobs("mails", false, 2_000L, null, null);
 
     private record State(boolean isClosed) implements OpenState {
         @Override

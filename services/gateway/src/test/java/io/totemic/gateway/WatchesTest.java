@@ -6,7 +6,7 @@ package io.totemic.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.data.Bytes;
 import io.totemic.spi.ClientRequests;
 import java.util.ArrayList;

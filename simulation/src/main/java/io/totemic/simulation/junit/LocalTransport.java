@@ -4,9 +4,9 @@
  */
 package io.totemic.simulation.junit;
 
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.RealTimeTransport;
-import io.totemic.client.wire.Transport;
+import io.totemic.client.transport.RealTimeTransport;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Call;
 import io.totemic.gateway.Gateway;
 import java.util.List;
 import java.util.Optional;

@@ -6,10 +6,10 @@ package io.totemic.simulation.kit;
 
 import io.totemic.NamePrefix;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.Transport;
-import io.totemic.client.wire.WireJson;
+import io.totemic.client.transport.Transport;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.user.Owner;

@@ -9,7 +9,7 @@ import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
 import io.totemic.client.Coordinator;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.config.SystemConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;

@@ -7,7 +7,7 @@ package io.totemic.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Call;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Capability;
 import io.totemic.settings.ClaimedCapabilities;

@@ -4,11 +4,12 @@
  */
 package io.totemic.fuzz;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Edit;
-import io.totemic.client.wire.Forms;
-import io.totemic.client.wire.WireJson;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Edit;
+import io.totemic.clientprotocol.Forms;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.WireJson;
 import io.totemic.gateway.Gateway;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
@@ -31,7 +32,7 @@ final class ClientCallsTarget implements FuzzTarget {
                 Gateway.CALLS.decodeCalls(WireJson.encodeCalls(calls)).equals(calls),
                 "what is written again is the same");
         for (final Call call : calls) {
-            if (call instanceof Call.Write write) {
+            if (call instanceof MapCall.Write write) {
                 for (final Edit edit : write.changes()) {
                     if (edit.value() != null) {
                         checkWayBack(edit.value(), Forms.PLAIN);

@@ -6,8 +6,8 @@ package io.totemic.fuzz;
 
 import io.totemic.aeron.AssemblerTarget;
 import io.totemic.aeron.DatagramTarget;
-import io.totemic.client.wire.HttpReplyTarget;
-import io.totemic.client.wire.PemTarget;
+import io.totemic.client.credentials.PemTarget;
+import io.totemic.client.transport.HttpReplyTarget;
 import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;

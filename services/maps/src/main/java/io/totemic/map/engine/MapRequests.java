@@ -6,10 +6,11 @@ package io.totemic.map.engine;
 
 import io.totemic.async.Reply;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Edit;
-import io.totemic.client.wire.Refusal;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Edit;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.Refusal;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.ForeignKeys;
@@ -88,7 +89,7 @@ final class MapRequests implements ClientRequests {
                     "nodes write the keys of this map with a serializer of Pekko, which a client does not have"));
         }
         if (guest.isEmpty()
-                && call instanceof Call.Write write
+                && call instanceof MapCall.Write write
                 && write.changes().stream().anyMatch(Edit::ephemeral)) {
             final Set<ProxyMap> maps = written.computeIfAbsent(session, absent -> new LinkedHashSet<>());
             maps.removeIf(ProxyMap::isClosed);
@@ -108,9 +109,9 @@ final class MapRequests implements ClientRequests {
     /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
     private static boolean wouldMissKeys(final Call call, final ProxyMap map) {
         final EncodedKey key =
-                call instanceof Call.Write write && !write.changes().isEmpty()
+                call instanceof MapCall.Write write && !write.changes().isEmpty()
                         ? write.changes().get(0).key()
-                        : call instanceof Call.ToKey read ? read.key() : null;
+                        : call instanceof MapCall.ToKey read ? read.key() : null;
         if (key == null || key.isExact() || key.bytes().compareTo(FIRST_BOUND_KEY) >= 0) {
             return false;
         }
@@ -126,7 +127,7 @@ final class MapRequests implements ClientRequests {
             final long session,
             final Optional<GuestCall> guest,
             final Reply<?> interest) {
-        if (call instanceof Call.Write write) {
+        if (call instanceof MapCall.Write write) {
             final List<Change> changes =
                     write.changes().stream().map(Edit::toChange).toList();
             final Optional<String> repeated = RepeatedKeys.refusalOf(changes, write.fence() != null);
@@ -144,21 +145,22 @@ final class MapRequests implements ClientRequests {
             return map.write(writes.fencedBy(fence).sparing(write.spared()), guest, interest)
                     .thenApply(MapRequests::answerOf);
         }
-        if (call instanceof Call.Destroy) {
+        if (call instanceof MapCall.Destroy) {
             return map.destroy(interest).thenApply(done -> new Answer.Done());
         }
         final OptionalLong writer =
                 writtenInBatch.containsKey(map) ? OptionalLong.of(writtenInBatch.get(map)) : OptionalLong.empty();
-        if (call instanceof Call.Scan scan) {
+        if (call instanceof MapCall.Scan scan) {
             return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(writer, interest)
                     .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
         }
-        final CompletionStage<Snapshot<?, ?>> read = call instanceof Call.Reserve reserve
+        final CompletionStage<Snapshot<?, ?>> read = call instanceof MapCall.Reserve reserve
                 ? map.reserve(session, reserve.key().bytes(), reserve.turnMs(), interest)
                 : map.read(writer, interest);
         return read.thenApply(moment -> {
-            final Optional<Stored> found =
-                    call instanceof Call.ToKey toKey ? ForeignKeys.find(toKey.key(), moment.state()) : Optional.empty();
+            final Optional<Stored> found = call instanceof MapCall.ToKey toKey
+                    ? ForeignKeys.find(toKey.key(), moment.state())
+                    : Optional.empty();
             return Answer.Entries.of(
                     moment.place(),
                     moment.state().entries().size(),

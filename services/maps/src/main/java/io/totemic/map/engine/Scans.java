@@ -5,8 +5,8 @@
 package io.totemic.map.engine;
 
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.MapCall;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
@@ -49,12 +49,12 @@ final class Scans {
     }
 
     /** Closes {@code kept}, which holds that moment, when the scan is over. */
-    synchronized Answer begin(final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
+    synchronized Answer begin(final MapCall.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
         return page(call, kept, moment);
     }
 
     /** Empty if the call has no cursor that is still known, or if its memory was needed. */
-    synchronized Optional<Answer> resume(final Call.Scan call) {
+    synchronized Optional<Answer> resume(final MapCall.Scan call) {
         final Cursor cursor = cursors.remove(call.cursor());
         if (cursor == null) {
             return Optional.empty();
@@ -66,7 +66,7 @@ final class Scans {
         return moment.map(found -> page(call, cursor.moment, found));
     }
 
-    private Answer page(final Call.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
+    private Answer page(final MapCall.Scan call, final KeptMoments.Moment kept, final Snapshot<?, ?> moment) {
         final Bytes prefix =
                 call.prefix() == null ? Bytes.of(new byte[0]) : call.prefix().bytes();
         final Difference changed = Difference.of(

@@ -7,7 +7,7 @@ package io.totemic.queue.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.QueueCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
@@ -316,7 +316,10 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     /** Adds the consumer of a guest, which has the same number on every node. That number must be free. */
     Consumption consume(
-            final Visit visit, final Call.Consume call, final boolean isAdopted, final QueueSignal.Receiver receiver) {
+            final Visit visit,
+            final QueueCall.Consume call,
+            final boolean isAdopted,
+            final QueueSignal.Receiver receiver) {
         takeRoom();
         final Runnable endUse = visit.use();
         final GuestConsumer added = new GuestConsumer(visit, call.consumer());

@@ -5,11 +5,14 @@
 package io.totemic.queue.engine;
 
 import io.totemic.calls.SchedulerClock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.Refusal;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.Refusal;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.map.Reason;
 import io.totemic.memory.SharedLimit;
 import io.totemic.queue.core.QueueCommand;
@@ -50,10 +53,10 @@ final class QueueRequests implements ClientRequests {
 
     private Running make(
             final Call.ToState call, final ProxyQueue queue, final Session session, final Optional<GuestCall> guest) {
-        if (call instanceof Call.DestroyQueue) {
+        if (call instanceof QueueCall.DestroyQueue) {
             return Running.untilVerdict(queue::destroy);
         }
-        if (!(call instanceof Call.Consume consume)) {
+        if (!(call instanceof QueueCall.Consume consume)) {
             return Running.of(answer(call, queue, guest));
         }
         try {
@@ -70,7 +73,7 @@ final class QueueRequests implements ClientRequests {
     /** A consumer for which this node has no room is withdrawn, and its client hears that from its next call. */
     @Override
     public void onResumed(
-            final Call.ResumeSession call,
+            final SessionCall.ResumeSession call,
             final StateName name,
             final OpenState state,
             final Session session,
@@ -85,24 +88,24 @@ final class QueueRequests implements ClientRequests {
 
     @Override
     public Optional<Waiting> make(final Call.ToType call, final Session session) {
-        return Optional.of(toConsumer((Call.ToConsumer) call, session));
+        return Optional.of(toConsumer((ConsumerCall) call, session));
     }
 
     private static CompletionStage<Answer> answer(
             final Call call, final ProxyQueue queue, final Optional<GuestCall> guest) {
-        if (call instanceof Call.PutJob put) {
+        if (call instanceof QueueCall.PutJob put) {
             return queue.put(put.toJob(), guest)
                     .thenApply(placed -> new Answer.Effect(placed.place() != null, placed.place(), placed.found()));
         }
-        if (call instanceof Call.CancelJob cancel) {
+        if (call instanceof QueueCall.CancelJob cancel) {
             return queue.change(cancel.id(), new QueueCommand.Cancel(cancel.id()), guest)
                     .thenApply(Answer.Effect::of);
         }
-        if (call instanceof Call.RetryJob retry) {
+        if (call instanceof QueueCall.RetryJob retry) {
             return queue.change(retry.id(), new QueueCommand.Retry(retry.id()), guest)
                     .thenApply(Answer.Effect::of);
         }
-        final Call.CountJobs count = (Call.CountJobs) call;
+        final QueueCall.CountJobs count = (QueueCall.CountJobs) call;
         return queue.survey(count.deadAfter(), count.repeatedAfter())
                 .thenApply(survey -> new Answer.Counts(
                         survey.counts(), survey.dead(), count.repeatedAfter() == null ? null : survey.repeated()));
@@ -113,11 +116,11 @@ final class QueueRequests implements ClientRequests {
     }
 
     private Answer consume(
-            final Call.Consume call,
+            final QueueCall.Consume call,
             final ProxyQueue queue,
             final Session session,
             final Optional<Visit> visit,
-            final Optional<Call.KeptConsumer> kept) {
+            final Optional<SessionCall.KeptConsumer> kept) {
         final Map<Long, SessionConsumer> own = consumersOf(session);
         final SessionConsumer known = own.get(call.consumer());
         if (known != null && !known.queue.equals(queue)) {
@@ -162,16 +165,16 @@ final class QueueRequests implements ClientRequests {
                 .sum();
     }
 
-    private Waiting toConsumer(final Call.ToConsumer call, final Session session) {
+    private Waiting toConsumer(final ConsumerCall call, final Session session) {
         final SessionConsumer consumer = consumersOf(session).get(call.consumer());
-        if (call instanceof Call.StopConsumer) {
+        if (call instanceof ConsumerCall.StopConsumer) {
             Optional.ofNullable(consumersOf(session).remove(call.consumer())).ifPresent(stopped -> stopped.stop(true));
             return Waiting.not(new Answer.Done());
         }
         if (consumer == null) {
             return Waiting.not(Refusal.NO_SUCH_ID.because("the session has no consumer " + call.consumer()));
         }
-        if (call instanceof Call.TakeJobs take) {
+        if (call instanceof ConsumerCall.TakeJobs take) {
             consumer.onAsked(take.after(), clock.nowNs());
             return new Waiting(take.waitMs(), consumer::hasNews, consumer::report);
         }
@@ -179,8 +182,9 @@ final class QueueRequests implements ClientRequests {
             return Waiting.not(
                     Refusal.NOT_ATTACHED.because("the queue has not taken over the jobs of the session yet"));
         }
-        final CompletableFuture<Boolean> effect =
-                call instanceof Call.EndJob end ? consumer.end(end) : consumer.extend((Call.ExtendJob) call);
+        final CompletableFuture<Boolean> effect = call instanceof ConsumerCall.EndJob end
+                ? consumer.end(end)
+                : consumer.extend((ConsumerCall.ExtendJob) call);
         final var unused = effect.thenRun(session.onNews());
         final Supplier<Answer> answer = () -> effect.isDone() && !effect.isCompletedExceptionally()
                 ? Answer.Effect.of(effect.join())

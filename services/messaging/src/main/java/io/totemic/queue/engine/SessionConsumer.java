@@ -4,9 +4,11 @@
  */
 package io.totemic.queue.engine;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.ConsumerCall;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
@@ -90,9 +92,9 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
      */
     SessionConsumer(
             final ProxyQueue queue,
-            final Call.Consume call,
+            final QueueCall.Consume call,
             final Optional<Visit> visit,
-            final Optional<Call.KeptConsumer> kept,
+            final Optional<SessionCall.KeptConsumer> kept,
             final Runnable onNews,
             final long nowNs) {
         this.queue = queue;
@@ -106,7 +108,7 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
             askedAtNs = nowNs;
             slots = call.slots();
             isAdopting = kept.isPresent();
-            lastNumber = kept.map(Call.KeptConsumer::after).orElse(0L);
+            lastNumber = kept.map(SessionCall.KeptConsumer::after).orElse(0L);
             sentUpTo = lastNumber;
             kept.ifPresent(
                     had -> had.jobs().forEach(job -> brought.put(new JobClaim(job.id(), job.token()), job.number())));
@@ -268,7 +270,7 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
     }
 
     /** Tells whether this call has acknowledged the job, or for another ending whether it was still held. */
-    synchronized CompletableFuture<Boolean> end(final Call.EndJob call) {
+    synchronized CompletableFuture<Boolean> end(final ConsumerCall.EndJob call) {
         final Delivery job = call.number() <= sentUpTo ? open.remove(call.number()) : null;
         if (gone.remove(call.number())) {
             resize(slots);
@@ -290,7 +292,7 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
         return effect;
     }
 
-    synchronized CompletableFuture<Boolean> extend(final Call.ExtendJob call) {
+    synchronized CompletableFuture<Boolean> extend(final ConsumerCall.ExtendJob call) {
         final Delivery job = open.get(call.number());
         return job == null || job.isLost()
                 ? CompletableFuture.completedFuture(false)

@@ -4,8 +4,9 @@
  */
 package io.totemic.topic.engine;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.Place;
@@ -35,7 +36,7 @@ final class TopicRequests implements ClientRequests {
     }
 
     private static Running make(final Call call, final ProxyTopic topic, final Optional<GuestCall> guest) {
-        return call instanceof Call.DestroyTopic
+        return call instanceof TopicCall.DestroyTopic
                 ? Running.untilVerdict(topic::destroy)
                 : Running.of(answer(call, topic, guest));
     }
@@ -58,11 +59,11 @@ final class TopicRequests implements ClientRequests {
 
     private static CompletionStage<Answer> answer(
             final Call call, final ProxyTopic topic, final Optional<GuestCall> guest) {
-        if (call instanceof Call.Publish publish) {
+        if (call instanceof TopicCall.Publish publish) {
             return topic.publish(StoredEvent.keyOf(publish.key()), TopicStore.checked(publish.value()), guest)
                     .thenApply(Answer.AtPlace::new);
         }
-        if (call instanceof Call.ReadEvents read) {
+        if (call instanceof TopicCall.ReadEvents read) {
             return topic.read(read.start(), StoredEvent.keyOf(read.prefix())).thenApply(Answer.Events::of);
         }
         return topic.lastPlace().thenApply(Answer.AtPlace::new);

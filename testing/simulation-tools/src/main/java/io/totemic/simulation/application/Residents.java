@@ -5,7 +5,7 @@
 package io.totemic.simulation.application;
 
 import io.totemic.client.HeldLock;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.map.Lifetime;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.faults;
 
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;

@@ -6,7 +6,7 @@ package io.totemic.simulation.histories;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.NotDoneException;

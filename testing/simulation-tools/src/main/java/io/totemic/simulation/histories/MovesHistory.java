@@ -6,10 +6,12 @@ package io.totemic.simulation.histories;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.config.SystemConfig;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
@@ -173,11 +175,12 @@ final class MovesHistory implements History {
     }
 
     private void open(final Duration timeout) {
-        session = ((Answer.SessionOpened) await(send(new Call.OpenSession(Call.VERSION, "mover", timeout.toMillis()))))
+        session = ((Answer.SessionOpened)
+                        await(send(new SessionCall.OpenSession(Call.VERSION, "mover", timeout.toMillis()))))
                 .session();
         attach(StateName.LOCKS);
         attach(MAP);
-        await(send(new Call.Acquire(session, 1, KEY, null, false, null, 0L)));
+        await(send(new LockCall.Acquire(session, 1, KEY, null, false, null, 0L)));
         if (!awaitLease()) {
             mistakes.add("Service: a free lock is not granted");
         }
@@ -186,7 +189,7 @@ final class MovesHistory implements History {
 
     private void attach(final StateName state) {
         final Duration end = cluster.now().plus(LAST);
-        while (await(send(new Call.Attach(session, state, false, null, null))) instanceof Answer.NotDone
+        while (await(send(new SessionCall.Attach(session, state, false, null, null))) instanceof Answer.NotDone
                 && cluster.now().compareTo(end) < 0) {
             beatFor(BEAT);
         }
@@ -204,11 +207,11 @@ final class MovesHistory implements History {
     /** Moves to another node, and returns whether that gives a lease. */
     private boolean resume() {
         host = other();
-        final List<Call.KeptLock> locks = List.of(new Call.KeptLock(1, KEY, null, false, null, true));
+        final List<SessionCall.KeptLock> locks = List.of(new SessionCall.KeptLock(1, KEY, null, false, null, true));
         final Duration end = cluster.now().plus(LAST);
         while (cluster.now().compareTo(end) < 0) {
-            final Call call =
-                    new Call.ResumeSession(session, ++epoch, "mover", List.of(StateName.LOCKS, MAP), locks, List.of());
+            final Call call = new SessionCall.ResumeSession(
+                    session, ++epoch, "mover", List.of(StateName.LOCKS, MAP), locks, List.of());
             if (await(send(call)) instanceof Answer.SessionOpened opened) {
                 session = opened.session();
                 return awaitLease();
@@ -243,7 +246,7 @@ final class MovesHistory implements History {
     /** Returns false if anything is lost. */
     private boolean beat() {
         final Duration sent = cluster.now();
-        if (!(await(send(new Call.Heartbeat(session, 0))) instanceof Answer.Status status)) {
+        if (!(await(send(new SessionCall.Heartbeat(session, 0))) instanceof Answer.Status status)) {
             return false;
         }
         status.locks().stream()

@@ -7,8 +7,9 @@ package io.totemic.simulation.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.HeldLock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.protocol.NodeId;
@@ -38,7 +39,8 @@ final class DismissedClientsTest {
         cluster.start().awaitOneRing();
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
         cluster.runFor(A_WHILE);
-        final List<Call> crowd = Collections.nCopies(40, new Call.OpenSession(Call.VERSION, "one of many", 60_000L));
+        final List<Call> crowd =
+                Collections.nCopies(40, new SessionCall.OpenSession(Call.VERSION, "one of many", 60_000L));
         assertThat(cluster.await(gateway.call(crowd), A_WHILE)).hasOnlyElementsOfType(Answer.SessionOpened.class);
 
         final CompletableFuture<Void> over = gateway.dismissClients().toCompletableFuture();

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Election;
 import io.totemic.lock.Leader;
 import io.totemic.lock.LockTable.Mode;

@@ -7,7 +7,7 @@ package io.totemic.simulation.clients;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
+import io.totemic.clientprotocol.Answer;
 import io.totemic.gateway.Gateway;
 import io.totemic.map.Lifetime;
 import io.totemic.map.Reason;

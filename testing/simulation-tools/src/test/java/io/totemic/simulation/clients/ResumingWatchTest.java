@@ -6,8 +6,10 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.map.Changes;
 import io.totemic.map.EncodedKey;
@@ -181,15 +183,15 @@ final class ResumingWatchTest {
         cluster = given.keepOn(1, 2, 3).start().awaitOneRing();
         ofNode = ReplicatedMap.open(cluster.totemic(4), "it", KeptCluster.DURABLE);
         final Gateway gateway = new Gateway(cluster.runFor(A_WHILE).totemic(1), Optional.empty());
-        final String session = ((Answer.SessionOpened) call(gateway, new Call.OpenSession(null))).session();
+        final String session = ((Answer.SessionOpened) call(gateway, new SessionCall.OpenSession(null))).session();
         final EncodedKey prefix = EncodedKey.exactly(Bytes.of(PlainPayloads.ofPrimitive("web/")));
-        call(gateway, new Call.Watch(session, 1, "it", prefix, true));
+        call(gateway, new MapCall.Watch(session, 1, "it", prefix, true));
         write(1, number -> Write.put("first", ""));
         cluster.runFor(SOON);
-        call(gateway, new Call.Heartbeat(session, 0));
+        call(gateway, new SessionCall.Heartbeat(session, 0));
         write(1, number -> Write.put("second", ""));
         cluster.runFor(SOON);
-        assertThat(((Answer.Status) call(gateway, new Call.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0))).changes())
                 .isEmpty();
 
         write(300, number -> switch (number) {
@@ -199,7 +201,7 @@ final class ResumingWatchTest {
         });
         cluster.runFor(SOON);
 
-        assertThat(((Answer.Status) call(gateway, new Call.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0))).changes())
                 .hasSize(1);
     }
 

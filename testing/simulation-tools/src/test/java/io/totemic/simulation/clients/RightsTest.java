@@ -6,9 +6,12 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.SessionCall;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.keeper.Keeper;
@@ -44,11 +47,13 @@ final class RightsTest {
     }
 
     private String session() {
-        return ((Answer.SessionOpened) call(SHOP, new Call.OpenSession(null)).get(0)).session();
+        return ((Answer.SessionOpened)
+                        call(SHOP, new SessionCall.OpenSession(null)).get(0))
+                .session();
     }
 
     private static Call create(final String map) {
-        return new Call.Count(map, true, null);
+        return new MapCall.Count(map, true, null);
     }
 
     private static String codeOf(final Answer answer) {
@@ -69,10 +74,10 @@ final class RightsTest {
                         create("shop/a")))
                 .map(RightsTest::codeOf)
                 .containsExactly("NO_SUCH_STATE", "done", "done", "TOO_MANY_STATES", "done");
-        final Call stand = new Call.Acquire(session(), 1, null, "shop/chief", false, null, 0L);
+        final Call stand = new LockCall.Acquire(session(), 1, null, "shop/chief", false, null, 0L);
         assertThat(call(SHOP, stand)).map(RightsTest::codeOf).containsExactly("TOO_MANY_STATES");
 
-        call(SHOP, new Call.Destroy("shop/a", null));
+        call(SHOP, new MapCall.Destroy("shop/a", null));
         cluster.runFor(Duration.ofSeconds(1));
         assertThat(call(SHOP, stand, create("shop/c")))
                 .map(RightsTest::codeOf)
@@ -83,15 +88,15 @@ final class RightsTest {
     void shouldTellOfAStateThatAPrefixWouldHideOnlyThoseWhoMayReadIt(final SimulatedCluster given) {
         start(given);
         call(Rights.ALL, create("prices"));
-        final Call hiding = new Call.CheckName(StateName.parse("map/shop/prices"), "prices");
-        final Call ofOtherKind = new Call.CheckName(StateName.parse("queue/shop/prices"), "prices");
+        final Call hiding = new SessionCall.CheckName(StateName.parse("map/shop/prices"), "prices");
+        final Call ofOtherKind = new SessionCall.CheckName(StateName.parse("queue/shop/prices"), "prices");
 
         assertThat(call(Rights.ALL, hiding, ofOtherKind))
                 .map(RightsTest::codeOf)
                 .containsExactly("PREFIX_HIDES_STATE", "done");
         assertThat(call(SHOP, hiding)).map(RightsTest::codeOf).containsExactly("done");
-        assertThat(call(SHOP, new Call.CheckStates(List.of(StateName.parse("map/prices")))))
-                .isEqualTo(call(SHOP, new Call.CheckStates(List.of(StateName.parse("map/absent")))));
+        assertThat(call(SHOP, new SessionCall.CheckStates(List.of(StateName.parse("map/prices")))))
+                .isEqualTo(call(SHOP, new SessionCall.CheckStates(List.of(StateName.parse("map/absent")))));
 
         call(SHOP, create("shop/prices"));
         assertThat(call(Rights.ALL, hiding)).map(RightsTest::codeOf).containsExactly("done");
@@ -101,21 +106,22 @@ final class RightsTest {
     void shouldOutwaitTheLeaseOfASessionThatHasLostARight(final SimulatedCluster given) {
         start(given);
         final String session = session();
-        call(SHOP, new Call.Acquire(session, 1, "shop/a", null, false, null, 5_000L));
+        call(SHOP, new LockCall.Acquire(session, 1, "shop/a", null, false, null, 5_000L));
         final Rights withoutUnused = new Rights("shop", List.of(OWN), 2);
         final Answer.Status status = (Answer.Status)
-                call(withoutUnused, new Call.Heartbeat(session, 0)).get(0);
+                call(withoutUnused, new SessionCall.Heartbeat(session, 0)).get(0);
         assertThat(status.locks().get(0).leaseMs()).isPositive();
 
         final Rights withoutUsed = new Rights("shop", List.of(new Call.Access(false, "shop/")), 2);
         for (final Rights overtaken : List.of(withoutUsed, SHOP, withoutUsed)) {
-            assertThat(call(overtaken, new Call.Heartbeat(session, 0))).hasOnlyElementsOfType(Answer.Status.class);
+            assertThat(call(overtaken, new SessionCall.Heartbeat(session, 0)))
+                    .hasOnlyElementsOfType(Answer.Status.class);
             cluster.runFor(Duration.ofSeconds(3));
         }
-        assertThat(call(withoutUsed, new Call.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
-        assertThat(call(SHOP, new Call.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
+        assertThat(call(withoutUsed, new SessionCall.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
+        assertThat(call(SHOP, new SessionCall.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
 
-        final Call next = new Call.Acquire(session(), 1, "shop/a", null, false, null, 5_000L);
+        final Call next = new LockCall.Acquire(session(), 1, "shop/a", null, false, null, 5_000L);
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.WAITING);
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.GRANTED);
     }

@@ -7,9 +7,12 @@ package io.totemic.simulation.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.HeldLock;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Limits;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
@@ -217,20 +220,20 @@ final class SimulatedClientsTest {
         start(given);
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
         final List<Answer> sessions =
-                await(gateway.call(Collections.nCopies(2_049, new Call.OpenSession(Call.VERSION))));
+                await(gateway.call(Collections.nCopies(2_049, new SessionCall.OpenSession(Call.VERSION))));
         final String session = ((Answer.SessionOpened) sessions.get(0)).session();
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[1]));
 
         assertOnlyLastIsFull(sessions);
         assertOnlyLastIsFull(await(gateway.call(IntStream.rangeClosed(0, Limits.WATCHES_IN_SESSION_MAX)
-                .<Call>mapToObj(id -> new Call.Watch(session, id, "it", key, false))
+                .<Call>mapToObj(id -> new MapCall.Watch(session, id, "it", key, false))
                 .toList())));
         assertOnlyLastIsFull(await(gateway.call(IntStream.rangeClosed(0, Limits.LOCKS_IN_SESSION_MAX)
-                .<Call>mapToObj(id -> new Call.Acquire(session, id, "a", null, false, null, 0L))
+                .<Call>mapToObj(id -> new LockCall.Acquire(session, id, "a", null, false, null, 0L))
                 .toList())));
 
         assertThat(await(successor())).isInstanceOf(Locks.Held.class);
-        assertThat(await(gateway.call(List.of(new Call.OpenSession(Call.VERSION)))))
+        assertThat(await(gateway.call(List.of(new SessionCall.OpenSession(Call.VERSION)))))
                 .hasOnlyElementsOfType(Answer.SessionOpened.class);
     }
 
@@ -323,7 +326,7 @@ final class SimulatedClientsTest {
                 .find(KeptCluster.MAP, OpenState.class)
                 .orElseThrow();
         final ClientRequests requests = new MapType().requests(null).orElseThrow();
-        final Call.Count count = new Call.Count("unused", false, null);
+        final MapCall.Count count = new MapCall.Count("unused", false, null);
 
         final Map<CompletionStage<Place>, CompletionStage<? extends Answer>> readsAfterWrites = new LinkedHashMap<>();
 
@@ -362,8 +365,10 @@ final class SimulatedClientsTest {
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
         cluster.runFor(SOON);
 
-        assertThat(await(gateway.call(
-                        List.of(new Call.OpenSession(1), new Call.OpenSession(99), new Call.OpenSession(null)))))
+        assertThat(await(gateway.call(List.of(
+                        new SessionCall.OpenSession(1),
+                        new SessionCall.OpenSession(99),
+                        new SessionCall.OpenSession(null)))))
                 .extracting(answer -> ((Answer.SessionOpened) answer).version())
                 .containsExactly(1, Call.VERSION, Call.VERSION);
     }

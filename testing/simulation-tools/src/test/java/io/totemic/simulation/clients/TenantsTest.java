@@ -6,9 +6,13 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
-import io.totemic.client.wire.Edit;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.Edit;
+import io.totemic.clientprotocol.LockCall;
+import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.QueueCall;
+import io.totemic.clientprotocol.SessionCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.keeper.Keeper;
@@ -67,7 +71,7 @@ final class TenantsTest {
     }
 
     private String session(final Rights rights) {
-        return ((Answer.SessionOpened) call(rights, new Call.OpenSession(null))).session();
+        return ((Answer.SessionOpened) call(rights, new SessionCall.OpenSession(null))).session();
     }
 
     private static long served(final List<Answer> answers) {
@@ -89,7 +93,7 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldKeepSessionsForOthersButNotWithoutBound(final SimulatedCluster given) {
         start(given);
-        final IntFunction<Call> open = any -> new Call.OpenSession(null);
+        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null);
 
         assertThat(served(call(GREEDY, 2_100, open))).isEqualTo(2_048);
 
@@ -101,7 +105,7 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldAdmitAFewOthersWhileOneHasAllConnections(final SimulatedCluster given) {
         start(given);
-        final IntFunction<Call> open = any -> new Call.OpenSession(null);
+        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null);
         call(GREEDY, 161, open);
 
         isCrowded.set(true);
@@ -116,10 +120,10 @@ final class TenantsTest {
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[624]));
         for (final Rights each : List.of(GREEDY, MODEST)) {
             final String name = each.name() + "/a";
-            call(each, new Call.CountJobs(name, true, null, null, null));
-            final long watches = takeAll(each, 256, (session, id) -> new Call.Watch(session, id, name, key, false));
+            call(each, new QueueCall.CountJobs(name, true, null, null, null));
+            final long watches = takeAll(each, 256, (session, id) -> new MapCall.Watch(session, id, name, key, false));
             final long consumers = takeAll(
-                    each, 1, (session, id) -> new Call.Consume(name, true, null, session, id, 1_024, null, null));
+                    each, 1, (session, id) -> new QueueCall.Consume(name, true, null, session, id, 1_024, null, null));
 
             assertThat(List.of(watches, consumers))
                     .isEqualTo(each.equals(GREEDY) ? List.of(8_192L, 16L) : List.of(512L, 1L));
@@ -133,7 +137,7 @@ final class TenantsTest {
             final long locks = takeAll(
                     each,
                     1_024,
-                    (session, id) -> new Call.Acquire(session, id, each.name() + "/" + id, null, false, null, 0L));
+                    (session, id) -> new LockCall.Acquire(session, id, each.name() + "/" + id, null, false, null, 0L));
 
             assertThat(locks).isEqualTo(each.equals(GREEDY) ? 16_384 : 1_024);
         }
@@ -146,7 +150,7 @@ final class TenantsTest {
         start(given);
         for (final Rights each : List.of(GREEDY, MODEST)) {
             final long maps = IntStream.range(0, 250)
-                    .mapToObj(number -> call(each, new Call.Count(each.name() + "/" + number, true, null)))
+                    .mapToObj(number -> call(each, new MapCall.Count(each.name() + "/" + number, true, null)))
                     .takeWhile(answer -> !(answer instanceof Answer.NotDone))
                     .count();
 
@@ -157,11 +161,11 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldAnswerOthersWhileOneHasTooManyCallsPending(final SimulatedCluster given) {
         start(given);
-        call(MODEST, new Call.Count("modest/a", true, null));
-        final var unused = gateway.call(Collections.nCopies(8_192, new Call.Count("greedy/a", true, null)), GREEDY);
+        call(MODEST, new MapCall.Count("modest/a", true, null));
+        final var unused = gateway.call(Collections.nCopies(8_192, new MapCall.Count("greedy/a", true, null)), GREEDY);
 
-        final var ofGreedy = gateway.call(List.of(new Call.Count("greedy/a", true, null)), GREEDY);
-        final var ofModest = gateway.call(List.of(new Call.Count("modest/a", true, null)), MODEST);
+        final var ofGreedy = gateway.call(List.of(new MapCall.Count("greedy/a", true, null)), GREEDY);
+        final var ofModest = gateway.call(List.of(new MapCall.Count("modest/a", true, null)), MODEST);
 
         assertThat(served(cluster.await(ofGreedy, A_WHILE))).isZero();
         assertThat(served(cluster.await(ofModest, A_WHILE))).isOne();
@@ -175,20 +179,20 @@ final class TenantsTest {
             IntStream.range(0, entries).forEach(key -> put(each, key, 300_000));
         }
         Answer.Entries page =
-                (Answer.Entries) call(MODEST, new Call.Scan("modest/a", false, null, null, null, null, null));
+                (Answer.Entries) call(MODEST, new MapCall.Scan("modest/a", false, null, null, null, null, null));
         final Place moment = page.version();
         int pages = 1;
 
         for (; page.cursor() != null; pages++) {
             final int scans = pages == 1 ? 2_100 : 10;
-            assertThat(served(
-                            call(GREEDY, scans, any -> new Call.Scan("greedy/a", false, null, null, null, null, null))))
+            assertThat(served(call(
+                            GREEDY, scans, any -> new MapCall.Scan("greedy/a", false, null, null, null, null, null))))
                     .isEqualTo(scans);
             put(MODEST, entries, 1);
             cluster.runFor(Duration.ofSeconds(4));
             final EncodedKey last = page.entries().get(0).key();
             page = (Answer.Entries)
-                    call(MODEST, new Call.Scan("modest/a", false, null, null, page.cursor(), last, null));
+                    call(MODEST, new MapCall.Scan("modest/a", false, null, null, page.cursor(), last, null));
             assertThat(page.version()).isEqualTo(moment);
         }
 
@@ -206,7 +210,7 @@ final class TenantsTest {
                 false);
         assertThat(call(
                         rights,
-                        new Call.Write(rights.name() + "/a", true, null, null, List.of(edit), false, false, null)))
+                        new MapCall.Write(rights.name() + "/a", true, null, null, List.of(edit), false, false, null)))
                 .isInstanceOf(Answer.Written.class);
     }
 }

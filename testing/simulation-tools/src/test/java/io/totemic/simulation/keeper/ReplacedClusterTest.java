@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.LockTable;
 import io.totemic.map.MapStore;
 import io.totemic.map.SharedMap;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;

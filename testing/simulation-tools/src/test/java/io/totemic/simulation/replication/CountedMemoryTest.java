@@ -7,8 +7,8 @@ package io.totemic.simulation.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.MapCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.map.EncodedKey;
@@ -129,7 +129,7 @@ final class CountedMemoryTest {
                 ReplicatedMap.open(cluster.totemic(1), "it", MapSettings.ofInMemory(Integer.class, byte[].class));
         final Function<String, Answer.Entries> scan = cursor -> (Answer.Entries) cluster.await(
                         gateway.call(
-                                List.of(new Call.Scan(
+                                List.of(new MapCall.Scan(
                                         "it", false, null, null, cursor, cursor == null ? null : FIRST_KEY, null)),
                                 Rights.ALL),
                         A_WHILE)

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.TotemicNode;
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.Answer;
-import io.totemic.client.wire.Call;
+import io.totemic.clientprotocol.Answer;
+import io.totemic.clientprotocol.MapCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.gateway.Rights;
 import io.totemic.keeper.Keeper;
@@ -226,9 +226,9 @@ final class SharedRoomTest {
         IntStream.range(0, 210).forEach(i -> LeaderElection.open(cluster.totemic(1), "tenant " + i));
         assertThat(cluster.runFor(SOON).totemic(1).replicas().budget().usedBytes())
                 .isBetween(210L * 16_384, 210L * 20_000);
-        final IntFunction<Answer> create =
-                i -> cluster.await(gateway.call(List.of(new Call.Count("map " + i, true, null)), Rights.ALL), A_WHILE)
-                        .get(0);
+        final IntFunction<Answer> create = i -> cluster.await(
+                        gateway.call(List.of(new MapCall.Count("map " + i, true, null)), Rights.ALL), A_WHILE)
+                .get(0);
 
         assertThat(IntStream.range(0, 200).mapToObj(create)).noneMatch(Answer.NotDone.class::isInstance);
 

@@ -8,7 +8,7 @@ import static io.totemic.replicated.StateLimits.KEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.StateName;
+import io.totemic.clientprotocol.StateName;
 import io.totemic.replicated.StateLimits;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;

@@ -4,7 +4,7 @@
  */
 package io.totemic.systemtests.clients;
 
-import io.totemic.client.wire.Limits;
+import io.totemic.clientprotocol.Limits;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Ring;

@@ -5,7 +5,7 @@
 package io.totemic.systemtests.clients;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.client.wire.TlsSocket;
+import io.totemic.client.transport.TlsSocket;
 import io.totemic.map.Entry;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
