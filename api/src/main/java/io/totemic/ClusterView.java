@@ -5,12 +5,12 @@
 package io.totemic;
 
 import io.totemic.config.NodeConfig;
-import io.totemic.membership.MembershipStatus;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.StateName;
+import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.codec.FrameFault;
-import io.totemic.totem.TrackerStatus;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

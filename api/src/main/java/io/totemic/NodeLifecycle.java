@@ -6,9 +6,9 @@ package io.totemic;
 
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.totem.reload.core.ReloadResult;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -12,8 +12,8 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.quorum.VoteQuorum;
-import io.totemic.quorum.core.VoteChange;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,7 +39,7 @@ public interface Quorum {
     CompletionStage<QuorumStatus> status();
 
     /** Sends the current quorum decision to {@code subscriber}, and each change of it until the subscriber stops. */
-    CompletionStage<Done> subscribe(ActorRef<VoteQuorum.VerdictChanged> subscriber);
+    CompletionStage<Done> subscribe(ActorRef<VerdictChanged> subscriber);
 
     /**
      * Changes the expected votes of the complete cluster at all members, like {@code corosync-quorumtool -e}. Refused

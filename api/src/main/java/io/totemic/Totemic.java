@@ -7,14 +7,14 @@ package io.totemic;
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.ReloadResult;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.totem.link.Links;
-import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -282,7 +282,7 @@ public final class Totemic implements Extension, TotemicNode {
 
     @Override
     @Deprecated
-    public CompletionStage<Done> subscribeQuorum(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+    public CompletionStage<Done> subscribeQuorum(final ActorRef<VerdictChanged> subscriber) {
         return node.quorum().subscribe(subscriber);
     }
 

@@ -8,12 +8,12 @@ import io.totemic.annotation.DoNotImplement;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.config.NodeConfig;
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.quorum.VoteQuorum;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -179,7 +179,7 @@ public interface TotemicNode {
      * @deprecated use {@link Quorum#subscribe}
      */
     @Deprecated
-    CompletionStage<Done> subscribeQuorum(ActorRef<VoteQuorum.VerdictChanged> subscriber);
+    CompletionStage<Done> subscribeQuorum(ActorRef<VerdictChanged> subscriber);
 
     /**
      * The sum of the timeouts {@code token} and {@code consensus}. A node that was cut off suspends itself and notifies

@@ -4,12 +4,12 @@
  */
 package io.totemic.cpg;
 
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.Subscription;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;

@@ -6,13 +6,13 @@ package io.totemic.cpg;
 
 import io.totemic.cpg.core.ClosedGroups;
 import io.totemic.cpg.core.CpgEffect;
-import io.totemic.cpg.core.CpgSettings;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GapListener;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;

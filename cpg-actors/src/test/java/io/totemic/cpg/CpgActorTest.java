@@ -7,7 +7,6 @@ package io.totemic.cpg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
-import io.totemic.cpg.core.CpgSettings;
 import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.SentBytes;
 import io.totemic.protocol.Alarm;
@@ -21,6 +20,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.group.ChangeReason;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;

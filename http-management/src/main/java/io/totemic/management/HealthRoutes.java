@@ -8,7 +8,7 @@ import io.totemic.ClusterView;
 import io.totemic.Replicas;
 import io.totemic.journal.HostConditions;
 import io.totemic.management.status.RolloutReadiness;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.spi.NodeResources;
 import java.util.List;

@@ -6,9 +6,9 @@ package io.totemic.management;
 
 import io.totemic.ClusterView;
 import io.totemic.Replicas;
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.SickNode;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.spi.NodeResources;
 import java.util.List;

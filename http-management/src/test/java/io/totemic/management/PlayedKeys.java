@@ -5,11 +5,11 @@
 package io.totemic.management;
 
 import io.totemic.Keys;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
-import io.totemic.totem.keys.core.KeyChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

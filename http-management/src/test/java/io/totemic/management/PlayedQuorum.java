@@ -17,11 +17,11 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TieBreaker;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.TallyModes;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +87,7 @@ final class PlayedQuorum implements Quorum {
     }
 
     @Override
-    public CompletionStage<Done> subscribe(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+    public CompletionStage<Done> subscribe(final ActorRef<VerdictChanged> subscriber) {
         throw new UnsupportedOperationException("no route subscribes");
     }
 

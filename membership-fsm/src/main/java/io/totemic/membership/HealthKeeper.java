@@ -6,7 +6,6 @@ package io.totemic.membership;
 
 import io.totemic.membership.core.MembershipFsm;
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.membership.core.StateName;
 import io.totemic.membership.health.core.HealthCheck;
 import io.totemic.membership.health.core.HealthEffect;
 import io.totemic.membership.health.core.HealthTimers;
@@ -18,6 +17,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.Symptom;
 import io.totemic.protocol.message.Trial;
 import java.util.List;

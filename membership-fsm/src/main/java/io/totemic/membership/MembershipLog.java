@@ -5,11 +5,11 @@
 package io.totemic.membership;
 
 import io.totemic.log.NodeLoggers;
-import io.totemic.membership.core.GatherReason;
-import io.totemic.membership.core.LinkFault;
 import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipSettings;
 import io.totemic.protocol.Capability;
+import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SharedCapabilities;

@@ -4,12 +4,12 @@
  */
 package io.totemic.membership;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 
 /** Combines an input and the effects that follow it into the step that is reported to a probe. */
 final class StepWatch {

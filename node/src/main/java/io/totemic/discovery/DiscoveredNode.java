@@ -7,7 +7,7 @@ package io.totemic.discovery;
 import io.totemic.discovery.core.ClusterState;
 import io.totemic.discovery.core.ListedNode;
 import io.totemic.protocol.NodeId;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.protocol.ReloadResult;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;

@@ -9,7 +9,7 @@ import io.totemic.discovery.core.NodeDiscovery;
 import io.totemic.discovery.core.NodelistChange;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.protocol.ReloadResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;

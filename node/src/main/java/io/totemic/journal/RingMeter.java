@@ -6,10 +6,10 @@ package io.totemic.journal;
 
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.MessageCount;

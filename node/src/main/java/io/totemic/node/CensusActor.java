@@ -7,6 +7,7 @@ package io.totemic.node;
 import io.totemic.TotemicNode;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.LifeStore;
@@ -68,7 +69,7 @@ final class CensusActor extends AbstractBehavior<CensusActor.Command> {
         final ActorRef<Command> self = context.getSelf();
         services.users().onEnd(() -> self.tell(new NodeEnded()));
         services.tellQuorum(new VoteQuorum.SubscribeToRosters(
-                context.messageAdapter(VoteQuorum.VerdictChanged.class, changed -> new Counted(changed.status()))));
+                context.messageAdapter(VerdictChanged.class, changed -> new Counted(changed.status()))));
     }
 
     @Override

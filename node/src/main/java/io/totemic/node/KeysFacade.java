@@ -6,12 +6,12 @@ package io.totemic.node;
 
 import io.totemic.Keys;
 import io.totemic.config.ProtectionConfig;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.spi.Encryption;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.EncryptionAgreement;
-import io.totemic.totem.keys.core.KeyChange;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -20,14 +20,14 @@ import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.NodeFutures;
 import io.totemic.calls.NodeUsers;
 import io.totemic.cpg.Cpg;
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.log.NodeLoggers;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
@@ -225,7 +225,7 @@ public final class NodeFacade implements TotemicNode {
 
     @Override
     @Deprecated
-    public CompletionStage<Done> subscribeQuorum(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+    public CompletionStage<Done> subscribeQuorum(final ActorRef<VerdictChanged> subscriber) {
         return quorum.subscribe(subscriber);
     }
 

@@ -24,6 +24,7 @@ import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.crypto.KeyRing;
@@ -326,8 +327,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 thrown -> failStop.fail("ring loop", thrown));
         runtime.lateTurnNs().accept(settings.lateTurnNs());
         runtime.attach().accept(frames);
-        votequorum.tell(
-                new VoteQuorum.Subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, this::onVerdict)));
+        votequorum.tell(new VoteQuorum.Subscribe(context.messageAdapter(VerdictChanged.class, this::onVerdict)));
         publisher.notifyNodes(settings.nodelist());
         membership.tell(new MembershipActor.Adopt(
                 context.messageAdapter(MembershipActor.LaterNodelist.class, LaterNodelist::new)));
@@ -433,7 +433,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     }
 
     /** Without quorum, a ring has nothing to lose by another attempt with nodes in quarantine. */
-    private Command onVerdict(final VoteQuorum.VerdictChanged changed) {
+    private Command onVerdict(final VerdictChanged changed) {
         runtime.probe().decided(changed.status());
         return changed.verdict().state() == QuorumVerdict.State.NOT_QUORATE ? new Readmit() : new VerdictSeen();
     }

@@ -11,8 +11,9 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.VoteQuorum;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.settings.NodeSettings;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,7 @@ final class QuorumFacade implements Quorum {
     }
 
     @Override
-    public CompletionStage<Done> subscribe(final ActorRef<VoteQuorum.VerdictChanged> subscriber) {
+    public CompletionStage<Done> subscribe(final ActorRef<VerdictChanged> subscriber) {
         return tell(new VoteQuorum.Subscribe(Objects.requireNonNull(subscriber, "subscriber")));
     }
 

@@ -6,12 +6,12 @@ package io.totemic.node;
 
 import io.totemic.ClusterView;
 import io.totemic.membership.MembershipActor;
-import io.totemic.membership.MembershipStatus;
+import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.TrackerStatus;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.TrackerCommand;
-import io.totemic.totem.TrackerStatus;
 import io.totemic.totem.link.FrameCounters;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -6,8 +6,8 @@ package io.totemic.spi;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ProtectionConfig;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.crypto.ClusterKey;
-import io.totemic.totem.keys.core.KeyChange;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -7,7 +7,7 @@ package io.totemic.stream;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.spi.NodeServices;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -36,13 +36,13 @@ public final class QuorumStreams {
      * <p>The materialised value fails if the node could not be started.
      */
     public static Source<QuorumStatus, CompletionStage<Done>> source(final TotemicNode node) {
-        return Source.<VoteQuorum.VerdictChanged>actorRef(
+        return Source.<VerdictChanged>actorRef(
                         received -> Optional.empty(),
                         received -> Optional.empty(),
                         BUFFERED,
                         OverflowStrategy.dropHead())
                 .mapMaterializedValue(subscriber -> node.quorum().subscribe(Adapter.toTyped(subscriber)))
-                .map(VoteQuorum.VerdictChanged::status)
+                .map(VerdictChanged::status)
                 .viaMat(KillSwitches.single(), Keep.both())
                 .watchTermination((both, done) -> {
                     final NodeUsers.User user = NodeServices.of(node).users().onEnd(both.second()::shutdown);

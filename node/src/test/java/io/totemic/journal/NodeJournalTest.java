@@ -6,10 +6,9 @@ package io.totemic.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
@@ -17,6 +16,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.totem.loop.Pause;
 import java.util.List;

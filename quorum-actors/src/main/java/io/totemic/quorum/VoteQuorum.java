@@ -10,17 +10,15 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.DeviceRefusal;
 import io.totemic.quorum.core.RosterRecord;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
-import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -45,43 +43,6 @@ public final class VoteQuorum {
     /** Like {@link Subscribe}, and also sends a status in which only the roster or the notices have changed. */
     @InternalApi
     public record SubscribeToRosters(ActorRef<VerdictChanged> subscriber) implements Command {}
-
-    /**
-     * Notifies subscribers that the quorum decision, or a value on which it is based, has changed.
-     *
-     * @param status the current status
-     * @param lease while the decision is pending, the time for which no other node can become quorate without this one,
-     *     so that operations that required quorum may continue; zero if another node may already be quorate. If it is
-     *     cut short before the decision is made, subscribers are notified again. {@code Quorum.lease()} tells whether
-     *     it has been renewed
-     */
-    public record VerdictChanged(QuorumStatus status, Duration lease) implements ProtocolMessage {
-
-        public VerdictChanged {
-            Objects.requireNonNull(status, "status");
-            Objects.requireNonNull(lease, "lease");
-        }
-
-        /** Creates a notification without a lease. */
-        public VerdictChanged(final QuorumStatus status) {
-            this(status, Duration.ZERO);
-        }
-
-        /** The quorum decision. */
-        public QuorumVerdict verdict() {
-            return status.verdict();
-        }
-
-        /** The ring to which the decision applies; null before the first ring. */
-        public RingId ringId() {
-            return status.ringId();
-        }
-
-        /** The members of that ring. */
-        public NodeSet members() {
-            return status.members();
-        }
-    }
 
     /** Sets the expected votes of the complete cluster, 1..1000000000, like {@code corosync-quorumtool -e}. */
     public record SetExpectedVotes(int votes, ActorRef<VoteChange> replyTo) implements Command {}

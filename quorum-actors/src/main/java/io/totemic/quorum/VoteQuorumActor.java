@@ -18,6 +18,8 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.DeviceRefusal;
 import io.totemic.quorum.core.LeaseStart;
 import io.totemic.quorum.core.LostRoster;
@@ -27,7 +29,6 @@ import io.totemic.quorum.core.QuorumMessage.Parameter;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.SaidMessage;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.quorum.lease.LeaseCommand;
 import io.totemic.quorum.lease.LeaseEnvironment;
@@ -75,9 +76,9 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private final Alarm alarm;
     private final LeaseKeeper lease;
     private final Effects<QuorumEffect> effects = new Effects<>();
-    private final Set<ActorRef<VoteQuorum.VerdictChanged>> subscribers = new LinkedHashSet<>();
+    private final Set<ActorRef<VerdictChanged>> subscribers = new LinkedHashSet<>();
     private final Map<Integer, ActorRef<VoteChange>> tickets = new HashMap<>();
-    private final Set<ActorRef<VoteQuorum.VerdictChanged>> rosterSubscribers = new LinkedHashSet<>();
+    private final Set<ActorRef<VerdictChanged>> rosterSubscribers = new LinkedHashSet<>();
     private final Set<ActorRef<VoteQuorum.RingBegun>> ringSubscribers = new LinkedHashSet<>();
     /** At most one for each connection of a device. */
     private final List<ActorRef<VoteQuorum.DeviceAnswer>> deviceCallers = new ArrayList<>();
@@ -256,17 +257,16 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
         lease.end();
         endLeaseOfPendingDecision();
         if (core.status().verdict().isQuorate()) {
-            tell(new VoteQuorum.VerdictChanged(core.status().pending()));
+            tell(new VerdictChanged(core.status().pending()));
         }
         return this;
     }
 
     private Behavior<ProtocolMessage> subscribe(
-            final ActorRef<VoteQuorum.VerdictChanged> subscriber,
-            final Collection<ActorRef<VoteQuorum.VerdictChanged>> among) {
+            final ActorRef<VerdictChanged> subscriber, final Collection<ActorRef<VerdictChanged>> among) {
         among.add(subscriber);
         getContext().watchWith(subscriber, new VoteQuorum.SubscriberEnded(subscriber));
-        subscriber.tell(new VoteQuorum.VerdictChanged(core.status()));
+        subscriber.tell(new VerdictChanged(core.status()));
         return this;
     }
 
@@ -303,7 +303,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private void endLeaseOfPendingDecision() {
         if (hasLease) {
             hasLease = false;
-            tell(new VoteQuorum.VerdictChanged(core.status()));
+            tell(new VerdictChanged(core.status()));
         }
     }
 
@@ -363,11 +363,11 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 status.device());
         final boolean isNews = !count.equals(lastCount) || isPrimary != wasPrimary;
         lastCount = count;
-        rosterSubscribers.forEach(subscriber -> subscriber.tell(new VoteQuorum.VerdictChanged(status)));
+        rosterSubscribers.forEach(subscriber -> subscriber.tell(new VerdictChanged(status)));
         if (status.verdict().state() == QuorumVerdict.State.PENDING) {
             final Duration remaining = lease.remaining();
             hasLease = !remaining.isZero();
-            tell(new VoteQuorum.VerdictChanged(status, remaining));
+            tell(new VerdictChanged(status, remaining));
         } else {
             hasLease = false;
             if (status.verdict().isQuorate()
@@ -379,7 +379,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
             wasPrimary = isPrimary;
             if (isNews) {
                 log(status);
-                tell(new VoteQuorum.VerdictChanged(status));
+                tell(new VerdictChanged(status));
             }
             logRoster(status);
         }
@@ -394,7 +394,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
                 hasOperatorsWordEffect ? ". " + RingTally.commandToGiveUp(status.explanation()) : "");
     }
 
-    private void tell(final VoteQuorum.VerdictChanged changed) {
+    private void tell(final VerdictChanged changed) {
         subscribers.forEach(subscriber -> subscriber.tell(changed));
     }
 

@@ -20,11 +20,12 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.quorum.lease.PromiseStore;
@@ -66,7 +67,7 @@ class VoteQuorumActorTest {
 
     private final TestInbox<BarrierCommand> barrier = TestInbox.create();
     private final TestInbox<HolderCommand> holder = TestInbox.create();
-    private final TestInbox<VoteQuorum.VerdictChanged> subscriber = TestInbox.create();
+    private final TestInbox<VerdictChanged> subscriber = TestInbox.create();
     private final TestInbox<QuorumStatus> asker = TestInbox.create();
     private final TestInbox<VoteChange> operator = TestInbox.create();
     private final TestInbox<VoteQuorum.DeviceAnswer> device = TestInbox.create();
@@ -173,7 +174,7 @@ class VoteQuorumActorTest {
             actor.run(message);
             assertThat(actor.returnedBehavior()).as("%s", message).isNotEqualTo(Behaviors.unhandled());
         }
-        actor.run(new VoteQuorum.VerdictChanged(
+        actor.run(new VerdictChanged(
                 new QuorumStatus(PENDING, null, NodeSet.EMPTY, COUNTED_NOTHING, List.of(), Set.of())));
         assertThat(actor.returnedBehavior()).as("not its message").isEqualTo(Behaviors.unhandled());
     }
@@ -211,7 +212,7 @@ class VoteQuorumActorTest {
         actor.run(new ServiceEvent.DeliverySuspended());
 
         assertThat(subscriber.getAllReceived().stream()
-                        .map(VoteQuorum.VerdictChanged::verdict)
+                        .map(VerdictChanged::verdict)
                         .toList())
                 .containsExactly(PENDING, quorate, quorate.pending());
         assertThat(barrier.getAllReceived()).containsExactly(new BarrierCommand.VerdictReached(RING, quorate));

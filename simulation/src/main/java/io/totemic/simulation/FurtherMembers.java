@@ -5,11 +5,11 @@
 package io.totemic.simulation;
 
 import io.totemic.cpg.Cpg;
-import io.totemic.cpg.core.CpgCounters;
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;

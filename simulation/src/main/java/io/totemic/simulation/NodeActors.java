@@ -21,7 +21,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.simulation.user.Owner;
 import io.totemic.spi.NodeResources;
 import java.util.ArrayList;
@@ -115,8 +115,8 @@ final class NodeActors {
                         totemic, task -> system.scheduling().schedule(InventoryGroup.PATIENCE.toNanos(), task)));
         totemic.quorum()
                 .subscribe(machinery(
-                        Behaviors.receive(VoteQuorum.VerdictChanged.class)
-                                .onMessage(VoteQuorum.VerdictChanged.class, this::onVerdict)
+                        Behaviors.receive(VerdictChanged.class)
+                                .onMessage(VerdictChanged.class, this::onVerdict)
                                 .build(),
                         "observer"));
     }
@@ -181,7 +181,7 @@ final class NodeActors {
         }
     }
 
-    private Behavior<VoteQuorum.VerdictChanged> onVerdict(final VoteQuorum.VerdictChanged changed) {
+    private Behavior<VerdictChanged> onVerdict(final VerdictChanged changed) {
         ringId = changed.ringId();
         members = changed.members();
         verdict = changed.verdict().state();

@@ -6,8 +6,9 @@ package io.totemic.simulation;
 
 import io.totemic.node.NodeGuardian;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.VoteQuorum;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.simulation.check.QuorumTrace;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.Action;
@@ -35,7 +36,7 @@ final class QuorumOperator {
     /** Notes that a node was started. */
     void started(final SimulatedNode node, final RingNames names) {
         final Trace.ProcessId process = node.process();
-        final ActorRef<VoteQuorum.VerdictChanged> recorder = node.spawn(
+        final ActorRef<VerdictChanged> recorder = node.spawn(
                 Behaviors.receiveMessage(changed -> {
                     trace.quorum()
                             .received(

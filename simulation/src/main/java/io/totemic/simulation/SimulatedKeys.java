@@ -6,6 +6,7 @@ package io.totemic.simulation;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ProtectionConfig;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -15,7 +16,6 @@ import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.totem.keys.KeyStore;
 import io.totemic.totem.keys.Rekeying;
-import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
 import java.util.ArrayList;

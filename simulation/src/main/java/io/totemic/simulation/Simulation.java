@@ -5,9 +5,9 @@
 package io.totemic.simulation;
 
 import io.totemic.config.ClusterConfig;
-import io.totemic.cpg.core.CpgSettings;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.codec.EnvelopeCodec;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.simulation.check.Checker;
 import io.totemic.simulation.check.Checkers;
 import io.totemic.simulation.check.RingInvariant;

@@ -5,11 +5,11 @@
 package io.totemic.simulation;
 
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.simulation.check.FrameId;

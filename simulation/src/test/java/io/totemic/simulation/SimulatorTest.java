@@ -6,9 +6,9 @@ package io.totemic.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
+import io.totemic.protocol.GatherReason;
 import io.totemic.simulation.check.MembershipCoverage;
 import io.totemic.simulation.schedule.FaultProfile;
 import io.totemic.simulation.schedule.Scenario;

@@ -12,6 +12,7 @@ import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.RetransmitTracker;
 import io.totemic.totem.core.ServiceEvent;

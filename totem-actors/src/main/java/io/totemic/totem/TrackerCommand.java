@@ -8,6 +8,7 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Piece;

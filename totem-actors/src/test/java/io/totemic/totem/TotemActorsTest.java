@@ -20,6 +20,7 @@ import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;

@@ -5,6 +5,7 @@
 package io.totemic.cpg.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.MemberEvent;
 import java.util.Collection;
 

@@ -16,6 +16,8 @@ import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.ChangeReason;
+import io.totemic.protocol.group.CpgCounters;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;

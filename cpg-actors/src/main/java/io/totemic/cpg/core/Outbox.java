@@ -7,6 +7,7 @@ package io.totemic.cpg.core;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;

@@ -9,9 +9,9 @@ import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
 import io.totemic.config.ProtectionConfig;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.spi.Encryption;
-import io.totemic.totem.keys.core.KeyChange;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 

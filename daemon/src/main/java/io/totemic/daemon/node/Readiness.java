@@ -6,7 +6,7 @@ package io.totemic.daemon.node;
 
 import io.totemic.TotemicNode;
 import io.totemic.protocol.QuorumVerdict;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -48,7 +48,7 @@ final class Readiness {
     }
 
     /** The quorum decision follows the synchronisation of the services. */
-    private static Behavior<VoteQuorum.VerdictChanged> firstDecision(final CompletableFuture<Done> ready) {
+    private static Behavior<VerdictChanged> firstDecision(final CompletableFuture<Done> ready) {
         return Behaviors.receiveMessage(changed -> {
             if (changed.verdict().state() == QuorumVerdict.State.PENDING) {
                 return Behaviors.same();

@@ -10,7 +10,7 @@ import io.totemic.ByteGroup;
 import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
-import io.totemic.membership.MembershipStatus;
+import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.MemberEvent;

@@ -11,7 +11,7 @@ import io.totemic.ipc.core.QuorumMessages;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.spi.NodeServices;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.ReceiveBuilder;
@@ -21,7 +21,7 @@ final class QuorumConnection extends ClientConnection {
 
     sealed interface News extends Command {}
 
-    private record Verdict(VoteQuorum.VerdictChanged changed) implements News {}
+    private record Verdict(VerdictChanged changed) implements News {}
 
     private final QuorumNews news;
     private final HeldNews held;
@@ -37,7 +37,7 @@ final class QuorumConnection extends ClientConnection {
         this.held = held;
         channel.holdEventsWhile(held::isHeld);
         news = new QuorumNews(NodeServices.of(node).journal().joins()::on);
-        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
+        node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, Verdict::new));
     }
 
     @Override

@@ -13,8 +13,9 @@ import io.totemic.ipc.core.tool.QuorumRequest;
 import io.totemic.ipc.core.tool.ToolAnswer;
 import io.totemic.ipc.core.tool.UncountedReport;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.VoteQuorum;
-import io.totemic.quorum.core.VoteChange;
 import io.totemic.spi.NodeServices;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -84,14 +85,13 @@ final class QuorumTool implements Tool {
     }
 
     @Override
-    public Behavior<VoteQuorum.VerdictChanged> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
+    public Behavior<VerdictChanged> watch(final List<String> arguments, final Consumer<ToolAnswer> printer) {
         return QuorumRequest.parse(arguments) instanceof QuorumRequest.Monitor monitor
                 ? monitor(monitor.show(), printer)
                 : null;
     }
 
-    private Behavior<VoteQuorum.VerdictChanged> monitor(
-            final QuorumRequest.Show show, final Consumer<ToolAnswer> printer) {
+    private Behavior<VerdictChanged> monitor(final QuorumRequest.Show show, final Consumer<ToolAnswer> printer) {
         return Behaviors.setup(context -> {
             if (!news.isCounted()) {
                 printer.accept(ToolAnswer.of("\nQuorum is not configured - cannot monitor\n"));

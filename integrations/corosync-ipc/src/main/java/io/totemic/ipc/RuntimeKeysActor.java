@@ -13,7 +13,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumStatus.Flag;
 import io.totemic.protocol.QuorumStatus.Mode;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.spi.NodeServices;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 /**
  * Publishes the members of the ring and the vote count in the configuration map. Source: cmap_keys(7), runtime.members.
  */
-final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged> {
+final class RuntimeKeysActor extends AbstractBehavior<VerdictChanged> {
 
     private final TotemicNode node;
     private final ServedConfiguration configuration;
@@ -40,7 +40,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
     private final Map<NodeId, Integer> joins = new HashMap<>();
 
     /** The behaviour. {@code listener} receives {@link RingKnown} once. */
-    static Behavior<VoteQuorum.VerdictChanged> create(
+    static Behavior<VerdictChanged> create(
             final TotemicNode node,
             final ServedConfiguration configuration,
             final ActorRef<Cmap.Command> cmap,
@@ -49,7 +49,7 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
     }
 
     private RuntimeKeysActor(
-            final ActorContext<VoteQuorum.VerdictChanged> context,
+            final ActorContext<VerdictChanged> context,
             final TotemicNode node,
             final ServedConfiguration configuration,
             final ActorRef<Cmap.Command> cmap,
@@ -64,9 +64,9 @@ final class RuntimeKeysActor extends AbstractBehavior<VoteQuorum.VerdictChanged>
     }
 
     @Override
-    public Receive<VoteQuorum.VerdictChanged> createReceive() {
+    public Receive<VerdictChanged> createReceive() {
         return newReceiveBuilder()
-                .onMessage(VoteQuorum.VerdictChanged.class, changed -> {
+                .onMessage(VerdictChanged.class, changed -> {
                     final boolean isFirst = news.isEmpty();
                     if (news.take(changed.status())) {
                         publish(isFirst);

@@ -11,7 +11,7 @@ import io.totemic.ipc.core.tool.ToolProtocol;
 import io.totemic.ipc.linux.ClientSocket;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.ClientBudget;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.spi.NodeServices;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -35,7 +35,7 @@ final class ToolActor extends AbstractBehavior<ToolActor.Command> {
 
     private record Incoming(ToolCall call) implements Command {}
 
-    private record Verdict(VoteQuorum.VerdictChanged changed) implements Command {}
+    private record Verdict(VerdictChanged changed) implements Command {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
 
@@ -99,7 +99,7 @@ final class ToolActor extends AbstractBehavior<ToolActor.Command> {
         this.admission = admission;
         self = context.getSelf();
         server = new ToolSocket(prefix, NodeServices.of(node).journal().host(), () -> self.tell(new Connecting()));
-        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
+        node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, Verdict::new));
     }
 
     @Override

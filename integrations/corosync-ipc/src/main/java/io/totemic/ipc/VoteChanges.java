@@ -7,7 +7,7 @@ package io.totemic.ipc;
 import io.totemic.TotemicNode;
 import io.totemic.ipc.core.ClientError;
 import io.totemic.protocol.NodeId;
-import io.totemic.quorum.core.VoteChange;
+import io.totemic.protocol.VoteChange;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

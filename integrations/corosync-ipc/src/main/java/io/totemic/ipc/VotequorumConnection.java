@@ -11,6 +11,7 @@ import io.totemic.ipc.core.QuorumMessages;
 import io.totemic.ipc.core.QuorumNews;
 import io.totemic.ipc.core.VotequorumMessages;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeServices;
 import java.util.concurrent.CompletionStage;
@@ -28,7 +29,7 @@ final class VotequorumConnection extends ClientConnection {
 
     private record NewRing(VoteQuorum.RingBegun begun) implements News {}
 
-    private record Verdict(VoteQuorum.VerdictChanged changed) implements News {}
+    private record Verdict(VerdictChanged changed) implements News {}
 
     private final TotemicNode node;
     private final VoteChanges changes;
@@ -53,7 +54,7 @@ final class VotequorumConnection extends ClientConnection {
         NodeServices.of(node)
                 .tellQuorum(new VoteQuorum.SubscribeToRings(
                         context.messageAdapter(VoteQuorum.RingBegun.class, NewRing::new)));
-        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Verdict::new));
+        node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, Verdict::new));
     }
 
     @Override

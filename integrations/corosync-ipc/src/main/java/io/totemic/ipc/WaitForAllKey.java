@@ -10,7 +10,7 @@ import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapValue;
 import io.totemic.cmap.core.WritableKeys;
 import io.totemic.log.NodeLoggers;
-import io.totemic.quorum.core.VoteChange;
+import io.totemic.protocol.VoteChange;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;

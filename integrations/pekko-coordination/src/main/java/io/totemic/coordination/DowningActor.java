@@ -10,8 +10,8 @@ import io.totemic.coordination.core.Outsiders;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +49,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
 
     private record EventReceived(GroupEvent<String> event) implements Command {}
 
-    private record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Command {}
+    private record VerdictReceived(VerdictChanged verdict) implements Command {}
 
     private record Look() implements Command {}
 
@@ -88,7 +88,7 @@ final class DowningActor extends AbstractBehavior<DowningActor.Command> {
         cluster = Cluster.get(system);
         self = Announcer.nameOf(cluster.selfUniqueAddress());
         core = coreFor(MEMBERSHIP_TIMEOUT_UNKNOWN);
-        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
+        node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, VerdictReceived::new));
         context.pipeToSelf(PekkoNode.get(context.getSystem()).whenStarted(), Ready::new);
         node.join(Announcer.groupOf(context.getSystem()), String.class, context.getSelf(), EventReceived::new);
 

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.protocol.ReloadResult;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;

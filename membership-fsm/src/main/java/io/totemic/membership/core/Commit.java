@@ -5,8 +5,10 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 

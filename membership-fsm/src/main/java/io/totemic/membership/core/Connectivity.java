@@ -5,8 +5,10 @@
 package io.totemic.membership.core;
 
 import io.totemic.membership.health.core.Exclusions;
+import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PeerStatus;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;

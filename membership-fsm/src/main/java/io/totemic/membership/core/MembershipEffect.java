@@ -5,10 +5,13 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SharedCapabilities;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;

@@ -6,6 +6,7 @@ package io.totemic.membership.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 

@@ -4,7 +4,9 @@
  */
 package io.totemic.membership.core;
 
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 
 /**
  * The result of one input, which corresponds to one cell of the table in {@link MembershipFsm}.

@@ -5,7 +5,9 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.Join;
 
 /** State OPERATIONAL: a ring is installed and messages are ordered on it. */

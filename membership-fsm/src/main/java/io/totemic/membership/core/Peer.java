@@ -6,6 +6,7 @@ package io.totemic.membership.core;
 
 import io.totemic.membership.health.core.Absence;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.PeerStatus;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;

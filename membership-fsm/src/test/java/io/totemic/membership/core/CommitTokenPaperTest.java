@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Join;

@@ -14,7 +14,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.health.core.Absence;
 import io.totemic.membership.health.core.Exclusions;
+import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PeerStatus;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.MergeDetect;

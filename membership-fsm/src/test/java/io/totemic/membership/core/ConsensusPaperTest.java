@@ -16,9 +16,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import java.util.List;

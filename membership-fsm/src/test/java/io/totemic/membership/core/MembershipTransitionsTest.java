@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.PeerStatus;
+import io.totemic.protocol.StateName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -7,6 +7,7 @@ package io.totemic.quorum.core;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.VoteChange;
 
 /** An effect requested by the votequorum core. */
 public sealed interface QuorumEffect {

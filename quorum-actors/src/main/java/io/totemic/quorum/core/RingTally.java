@@ -17,6 +17,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.VoteChange;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -14,6 +14,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.VoteChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

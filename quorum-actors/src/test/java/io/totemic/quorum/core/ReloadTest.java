@@ -13,6 +13,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.TieBreaker;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
 import java.util.List;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation.Rule;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.TieBreaker;
+import io.totemic.protocol.VoteChange;
 import io.totemic.quorum.core.QuorumMessage.Parameter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,6 +13,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
@@ -108,7 +109,7 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
         // A new ring may bring states, and the keeper must not seem ready without them.
         final CompletionStage<?> subscribed = NodeServices.of(node)
                 .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
-                        VoteQuorum.VerdictChanged.class, changed -> new VerdictReceived(changed.status()))));
+                        VerdictChanged.class, changed -> new VerdictReceived(changed.status()))));
         context.pipeToSelf(
                 (isDaemon ? joinKeepers() : subscribed).thenRun(() -> {}),
                 (joined, failure) -> failure == null ? new ListFiles() : new NodeEnded());

@@ -9,7 +9,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.supervision.core.QuorumAnswer;
 import io.totemic.supervision.core.Supervision;
 import io.totemic.supervision.core.SupervisionEffect;
@@ -49,7 +49,7 @@ final class SupervisedActor<M> extends AbstractBehavior<SupervisedActor.Command>
 
     private record NodeFailed(Throwable failure) implements Command {}
 
-    private record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Command {}
+    private record VerdictReceived(VerdictChanged verdict) implements Command {}
 
     private record Answered(ActorRef<Object> instance) implements Command {}
 
@@ -87,7 +87,7 @@ final class SupervisedActor<M> extends AbstractBehavior<SupervisedActor.Command>
     /** Also the clock of the node, which is virtual in a simulation. */
     private QuorumLease lease;
 
-    private VoteQuorum.VerdictChanged verdict;
+    private VerdictChanged verdict;
     private ActorRef<Object> instance;
 
     /** Receives the answers of the instance, so that those of earlier ones are not mistaken for its own. */
@@ -115,7 +115,7 @@ final class SupervisedActor<M> extends AbstractBehavior<SupervisedActor.Command>
                 node.quorum().lease(),
                 (known, failure) -> failure == null ? new LeaseKnown(known) : new NodeFailed(failure));
         if (settings.isQuorumRequired()) {
-            node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, VerdictReceived::new));
+            node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, VerdictReceived::new));
         }
     }
 

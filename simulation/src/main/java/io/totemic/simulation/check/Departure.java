@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.membership.core.GatherReason;
+import io.totemic.protocol.GatherReason;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.StateName;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Locale;

@@ -14,10 +14,10 @@ import static io.totemic.membership.core.MembershipStep.Outcome.OPERATIONAL;
 import static io.totemic.membership.core.MembershipStep.Outcome.RECOVERY;
 import static io.totemic.membership.core.MembershipStep.Outcome.TOKEN_STARTED;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep.Outcome;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.StateName;
 import io.totemic.simulation.check.MembershipCoverage.Cell;
 import java.util.Collections;
 import java.util.List;

@@ -4,14 +4,14 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.membership.core.GatherReason;
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Configuration;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.picture;
 
-import io.totemic.membership.core.GatherReason;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.simulation.check.Trace;

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.picture;
 
-import io.totemic.membership.core.GatherReason;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.TransitionalConfiguration;

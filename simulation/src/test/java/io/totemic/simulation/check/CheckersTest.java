@@ -30,13 +30,13 @@ import static io.totemic.simulation.check.HandMadeTrace.safe;
 import static io.totemic.simulation.check.HandMadeTrace.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.membership.core.GatherReason;
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;

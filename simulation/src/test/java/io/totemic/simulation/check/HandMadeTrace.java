@@ -4,13 +4,13 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;

@@ -14,8 +14,8 @@ import io.totemic.lock.LockTable;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.members.Members;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.SendOptions;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.stream.GroupStreams;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -217,7 +217,7 @@ final class RestartedListenersTest {
                                 .watch(context.messageAdapter(Object.class, Other::new)
                                         .narrow());
                         node.join("orders", String.class, context.getSelf(), Order::new);
-                        node.quorum().subscribe(context.messageAdapter(VoteQuorum.VerdictChanged.class, Other::new));
+                        node.quorum().subscribe(context.messageAdapter(VerdictChanged.class, Other::new));
                         members.subscribe(context.messageAdapter(Members.View.class, Other::new));
 
                         table.tell(new LockTable.Acquire(
@@ -235,11 +235,7 @@ final class RestartedListenersTest {
                         .singleElement()
                         .extracting(Order::event)
                         .isInstanceOf(GroupEvent.ConfigurationChanged.class);
-                List.of(
-                                VoteQuorum.VerdictChanged.class,
-                                Members.View.class,
-                                ReplicatedMap.Event.class,
-                                LockTable.Granted.class)
+                List.of(VerdictChanged.class, Members.View.class, ReplicatedMap.Event.class, LockTable.Granted.class)
                         .forEach(type ->
                                 assertThat(heard(type)).as(type.getName()).hasSize(1));
             }
@@ -251,7 +247,7 @@ final class RestartedListenersTest {
             assertThat(heard(Members.View.class)).hasSize(1);
             assertThat(heard(ReplicatedMap.Event.class)).hasSize(1);
             cluster.leave(3).runFor(Duration.ofSeconds(5));
-            assertThat(heard(VoteQuorum.VerdictChanged.class))
+            assertThat(heard(VerdictChanged.class))
                     .filteredOn(changed ->
                             changed.verdict().isQuorate() && changed.members().size() == 2)
                     .hasSize(1);

@@ -12,13 +12,13 @@ import io.totemic.protocol.Capability;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.FrameFault;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.spi.NodeServices;
-import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 
 /** A cluster without encryption gets it by a reload, while nodes are down, crash or are cut off. */

@@ -11,9 +11,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.ByteGroup;
 import io.totemic.ClusterView;
 import io.totemic.TotemicNode;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.schedule.FaultProfile;
 import java.nio.charset.StandardCharsets;
@@ -130,7 +130,7 @@ final class UserActorsTest {
 
     @SimulatedTest(nodes = 3, seeds = 5)
     void shouldTellQuorumAndView(final SimulatedCluster cluster) {
-        final Probe<VoteQuorum.VerdictChanged> probe = cluster.probe(VoteQuorum.VerdictChanged.class);
+        final Probe<VerdictChanged> probe = cluster.probe(VerdictChanged.class);
         cluster.start().awaitOneRing();
         cluster.await(cluster.totemic(1).quorum().subscribe(probe.ref()), LONG);
         final ClusterView view = cluster.await(cluster.totemic(1).view(), LONG);

@@ -4,12 +4,12 @@
  */
 package io.totemic.simulation.picture;
 
-import io.totemic.membership.core.GatherReason;
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.simulation.check.FrameId;

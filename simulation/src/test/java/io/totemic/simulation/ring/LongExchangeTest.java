@@ -8,7 +8,7 @@ import static io.totemic.simulation.ring.Runs.at;
 import static io.totemic.simulation.schedule.Schedule.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.membership.core.StateName;
+import io.totemic.protocol.StateName;
 import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.simulation.schedule.LinkConditions;

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
-import io.totemic.cpg.core.CpgCounters;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.simulation.junit.SimulatedTest;

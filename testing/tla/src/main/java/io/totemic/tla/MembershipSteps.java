@@ -4,10 +4,10 @@
  */
 package io.totemic.tla;
 
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.simulation.check.Trace;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@
 package io.totemic.totem.keys;
 
 import io.totemic.config.ProtectionConfig;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -13,7 +14,6 @@ import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
-import io.totemic.totem.keys.core.KeyChange;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages of the protocol actor that changes keys. */

@@ -6,11 +6,11 @@ package io.totemic.totem.reload;
 
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.reload.core.Reading;
 import io.totemic.totem.reload.core.ReloadId;
-import io.totemic.totem.reload.core.ReloadResult;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages of the protocol actor that reloads configuration files. */

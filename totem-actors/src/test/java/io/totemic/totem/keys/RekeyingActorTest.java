@@ -7,6 +7,7 @@ package io.totemic.totem.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -27,7 +28,6 @@ import io.totemic.totem.HolderCommand;
 import io.totemic.totem.core.DeliveredMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
-import io.totemic.totem.keys.core.KeyChange;
 import io.totemic.totem.link.EpochKeeper;
 import io.totemic.totem.link.FrameCounts;
 import io.totemic.totem.link.FramePublisher;

@@ -11,7 +11,7 @@ import io.totemic.calls.OwnProps;
 import io.totemic.lock.core.RoundProbe;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedType;
@@ -117,8 +117,7 @@ final class LockReplica<S, C, R> {
                 context, timers, wrap.compose(ForClient::new), node, type, props, absences, kept, this::onObserved);
         node.quorum()
                 .subscribe(context.messageAdapter(
-                        VoteQuorum.VerdictChanged.class,
-                        verdict -> forWatch.apply(new RingWatch.VerdictReceived(verdict))));
+                        VerdictChanged.class, verdict -> forWatch.apply(new RingWatch.VerdictReceived(verdict))));
     }
 
     static <S, R> Signal<S, R> signalOf(final GuestRequest request) {

@@ -10,7 +10,7 @@ import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.Role;
@@ -52,7 +52,7 @@ final class RingWatch<M> {
     /** What the watch needs to be passed. */
     sealed interface Signal {}
 
-    record VerdictReceived(VoteQuorum.VerdictChanged verdict) implements Signal {}
+    record VerdictReceived(VerdictChanged verdict) implements Signal {}
 
     record LeaseBegun() implements Signal {}
 
@@ -68,7 +68,7 @@ final class RingWatch<M> {
     private Role role;
     private RingId viewRing;
     private boolean hasServed;
-    private VoteQuorum.VerdictChanged verdict;
+    private VerdictChanged verdict;
     private long life;
     private QuorumLease lease;
     private boolean isPrimary;

@@ -17,7 +17,7 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
@@ -104,7 +104,7 @@ class RingWatchTest {
                 QuorumExplanation.uncounted(QuorumExplanation.Rule.NOTHING_COUNTED),
                 List.of(),
                 Set.of());
-        return new RingWatch.VerdictReceived(new VoteQuorum.VerdictChanged(status, lease));
+        return new RingWatch.VerdictReceived(new VerdictChanged(status, lease));
     }
 
     private ReplicatedStateMachine.View<String> view(final Role role) {

@@ -7,6 +7,7 @@ package io.totemic.queue.engine;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.WholeSteps;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.core.Phase;
 import io.totemic.queue.core.QueueCommand;
@@ -14,7 +15,6 @@ import io.totemic.queue.core.QueueResult;
 import io.totemic.queue.core.QueueState;
 import io.totemic.queue.core.Suspensions;
 import io.totemic.queue.core.Worker;
-import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Draft;
@@ -98,7 +98,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         hideTokens = NodeServices.of(node).resources().fencingTokens().addQueue(token -> isClaim(replica, token));
         node.quorum()
                 .subscribe(context.messageAdapter(
-                        VoteQuorum.VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
+                        VerdictChanged.class, changed -> new QueueSignal.VerdictReceived(changed.status())));
     }
 
     /** Safe from any thread. */

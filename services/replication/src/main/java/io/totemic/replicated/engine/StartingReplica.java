@@ -10,6 +10,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.memory.Account;
 import io.totemic.memory.HeavyWork;
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
@@ -341,7 +342,7 @@ final class StartingReplica<S, C, R> {
         if (message instanceof Joined<S, C, R> joined) {
             NodeServices.of(node)
                     .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
-                            VoteQuorum.VerdictChanged.class, changed -> new QuorumChanged<>(changed.status()))));
+                            VerdictChanged.class, changed -> new QuorumChanged<>(changed.status()))));
             return Behaviors.withTimers(timers -> early.unstashAll(new ReplicaActor<>(
                     context,
                     timers,

@@ -6,7 +6,7 @@ package io.totemic.simulation.application;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
-import io.totemic.quorum.core.VoteChange;
+import io.totemic.protocol.VoteChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation.application;
 
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.Action;
-import io.totemic.totem.keys.core.KeyChange;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

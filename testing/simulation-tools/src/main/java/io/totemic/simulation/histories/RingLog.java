@@ -7,7 +7,7 @@ package io.totemic.simulation.histories;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
-import io.totemic.quorum.VoteQuorum;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,7 +41,7 @@ final class RingLog {
         nodes = cluster.all().size();
         cluster.spawnOnEach(
                 "rings",
-                node -> Behaviors.<VoteQuorum.VerdictChanged>setup(context -> {
+                node -> Behaviors.<VerdictChanged>setup(context -> {
                     lastMembers.remove(node.self());
                     apart.remove(node.self());
                     node.quorum().subscribe(context.getSelf());
@@ -52,7 +52,7 @@ final class RingLog {
                 }));
     }
 
-    private void onVerdict(final NodeId node, final VoteQuorum.VerdictChanged changed) {
+    private void onVerdict(final NodeId node, final VerdictChanged changed) {
         final NodeSet members = changed.members();
         final NodeSet before = lastMembers.put(node, members);
         if (before != null && before.size() > nodes / 2 && members.size() <= nodes / 2) {

@@ -13,6 +13,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -199,8 +200,8 @@ final class Tenants {
             table = isKeeper ? null : context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
             NodeServices.of(totemic)
-                    .tellQuorum(new VoteQuorum.SubscribeToRosters(context.messageAdapter(
-                            VoteQuorum.VerdictChanged.class, changed -> new OfQuorum(changed.status()))));
+                    .tellQuorum(new VoteQuorum.SubscribeToRosters(
+                            context.messageAdapter(VerdictChanged.class, changed -> new OfQuorum(changed.status()))));
             if (isKeeper) {
                 KeeperNode.start(totemic, GROUP, () -> lastRead = cluster.now());
             } else {

@@ -11,7 +11,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.QuorumVerdict;
-import io.totemic.quorum.VoteQuorum.VerdictChanged;
+import io.totemic.protocol.VerdictChanged;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;

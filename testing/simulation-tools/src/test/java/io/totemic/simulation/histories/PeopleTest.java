@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.Roster;
@@ -20,7 +21,6 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.FileDisk;
 import io.totemic.storage.RecordFile;
-import io.totemic.totem.reload.core.ReloadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

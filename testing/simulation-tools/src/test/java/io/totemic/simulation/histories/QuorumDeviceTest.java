@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
-import io.totemic.quorum.VoteQuorum;
-import io.totemic.quorum.core.VoteChange;
+import io.totemic.protocol.VerdictChanged;
+import io.totemic.protocol.VoteChange;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulatedQuorumDevice;
@@ -263,7 +263,7 @@ final class QuorumDeviceTest {
 
     private List<Boolean> decisionsOf(final int node) {
         final List<Boolean> decisions = new ArrayList<>();
-        final ActorRef<VoteQuorum.VerdictChanged> listener = cluster.spawn(
+        final ActorRef<VerdictChanged> listener = cluster.spawn(
                 node,
                 "listener",
                 totemic -> Behaviors.receiveMessage(changed -> {

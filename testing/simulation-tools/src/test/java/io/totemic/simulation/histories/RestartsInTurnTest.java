@@ -7,11 +7,11 @@ package io.totemic.simulation.histories;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.config.ClusterConfig;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.simulation.histories.Replacement.Options;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.spi.NodeServices;
-import io.totemic.totem.reload.core.ReloadResult;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

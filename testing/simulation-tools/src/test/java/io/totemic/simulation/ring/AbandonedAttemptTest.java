@@ -6,10 +6,10 @@ package io.totemic.simulation.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.membership.core.StateName;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.StateName;
 import io.totemic.simulation.RunRecord;
 import io.totemic.simulation.Simulation;
 import io.totemic.simulation.check.Trace;

@@ -8,7 +8,7 @@ import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
-import io.totemic.cpg.core.CpgCounters;
+import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.stream.GroupStreams;
 import io.totemic.systemtests.harness.Child;

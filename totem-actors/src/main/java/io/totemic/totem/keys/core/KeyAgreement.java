@@ -7,6 +7,7 @@ package io.totemic.totem.keys.core;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.KeyStatus.MemberKeys;
 import io.totemic.protocol.NodeId;

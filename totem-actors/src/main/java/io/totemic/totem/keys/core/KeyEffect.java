@@ -5,6 +5,7 @@
 package io.totemic.totem.keys.core;
 
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.KeyState;

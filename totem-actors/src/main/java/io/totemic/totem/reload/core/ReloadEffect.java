@@ -6,6 +6,7 @@ package io.totemic.totem.reload.core;
 
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.RingId;
 
 /** What the agreement on reloads asks its actor to do. */

@@ -5,6 +5,7 @@
 package io.totemic.totem.reload.core;
 
 import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.ReloadResult;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus.MemberKeys;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;

@@ -14,6 +14,7 @@ import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
+import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
 import java.util.ArrayDeque;

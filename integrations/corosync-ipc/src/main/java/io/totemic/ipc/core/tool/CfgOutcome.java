@@ -5,7 +5,7 @@
 package io.totemic.ipc.core.tool;
 
 import io.totemic.ipc.core.ClientError;
-import io.totemic.totem.reload.core.ReloadResult;
+import io.totemic.protocol.ReloadResult;
 import java.util.List;
 
 /** What {@code corosync-cfgtool} prints after an action, and its exit status. */

@@ -2,9 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.totem.keys.core;
+package io.totemic.protocol;
 
-import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.KeyState;
 
 /** The result of a key change that an operator requested. */

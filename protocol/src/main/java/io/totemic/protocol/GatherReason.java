@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.membership.core;
+package io.totemic.protocol;
 
 /** Reasons for entering GATHER, with the wording and the numbers of Corosync's log. */
 public enum GatherReason {

@@ -2,9 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.membership.core;
+package io.totemic.protocol;
 
-import io.totemic.protocol.NodeId;
 import java.util.Comparator;
 
 /**

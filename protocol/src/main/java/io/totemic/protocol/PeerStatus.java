@@ -2,9 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.membership.core;
-
-import io.totemic.protocol.NodeId;
+package io.totemic.protocol;
 
 /**
  * Status of another node, as seen by this one.

@@ -2,9 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.quorum.core;
-
-import io.totemic.protocol.QuorumVerdict;
+package io.totemic.protocol;
 
 /** The result of a change requested by an operator. */
 public sealed interface VoteChange {

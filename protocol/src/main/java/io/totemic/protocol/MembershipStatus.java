@@ -2,16 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.membership;
+package io.totemic.protocol;
 
-import io.totemic.membership.core.LinkFault;
-import io.totemic.membership.core.PeerStatus;
-import io.totemic.membership.core.StateName;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.RingId;
-import io.totemic.protocol.SharedCapabilities;
-import io.totemic.protocol.SickNode;
 import java.util.List;
 
 /**

@@ -2,9 +2,8 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.totem.reload.core;
+package io.totemic.protocol;
 
-import io.totemic.protocol.NodeSet;
 import java.util.List;
 
 /** The result of a reload that an operator requested. */
