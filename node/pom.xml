@@ -20,6 +20,7 @@
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-api</artifactId></dependency>
     <!-- For the calls of clients, which each type answers. -->
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-client-protocol</artifactId></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-migration</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-aeron</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId></dependency>

@@ -103,4 +103,9 @@ public record Capabilities(long bits) {
     public String toString() {
         return isEmpty() ? NO_NUMBERS : numbers().mapToObj(String::valueOf).collect(Collectors.joining(","));
     }
+
+    /** The level of a ring that has these. */
+    public Level level() {
+        return has(Capability.RELEASE_0_7) ? Level.V0_7 : Level.V0_6;
+    }
 }

@@ -19,4 +19,13 @@ public record RegularConfiguration(RingId ringId, NodeSet members, NodeSet joine
     public RegularConfiguration(final RingId ringId, final NodeSet members, final NodeSet joined) {
         this(ringId, members, joined, Capabilities.NONE);
     }
+
+    public RegularConfiguration(final RingId ringId, final NodeSet members, final NodeSet joined, final Level level) {
+        this(ringId, members, joined, level.capabilities());
+    }
+
+    /** The level of the oldest member. */
+    public Level level() {
+        return capabilities.level();
+    }
 }

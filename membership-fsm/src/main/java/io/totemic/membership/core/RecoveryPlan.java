@@ -5,6 +5,7 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 
@@ -42,5 +43,32 @@ public record RecoveryPlan(
     /** Members of the old ring that do not move to the new one. */
     public NodeSet left() {
         return oldMembers.minus(transitional);
+    }
+
+    public RecoveryPlan(
+            final RingId ringId,
+            final NodeSet members,
+            final RingId oldRingId,
+            final NodeSet oldMembers,
+            final NodeSet transitional,
+            final boolean isExchangeNeeded,
+            final int sendsFromSeq,
+            final int highestDelivered,
+            final Level level) {
+        this(
+                ringId,
+                members,
+                oldRingId,
+                oldMembers,
+                transitional,
+                isExchangeNeeded,
+                sendsFromSeq,
+                highestDelivered,
+                level.capabilities());
+    }
+
+    /** The level of the oldest member. */
+    public Level level() {
+        return capabilities.level();
     }
 }

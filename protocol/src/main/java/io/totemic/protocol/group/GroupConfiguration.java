@@ -5,6 +5,7 @@
 package io.totemic.protocol.group;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
@@ -68,5 +69,20 @@ public record GroupConfiguration(
     /** This configuration with another quorum decision. */
     public GroupConfiguration with(final QuorumVerdict changed) {
         return new GroupConfiguration(kind, ringId, nodes, transitionalSet, changed, capabilities);
+    }
+
+    public GroupConfiguration(
+            final Kind kind,
+            final RingId ringId,
+            final NodeSet nodes,
+            final NodeSet transitionalSet,
+            final QuorumVerdict verdict,
+            final Level level) {
+        this(kind, ringId, nodes, transitionalSet, verdict, level.capabilities());
+    }
+
+    /** The level of the oldest member. */
+    public Level level() {
+        return capabilities.level();
     }
 }

@@ -100,12 +100,22 @@ final class ArchitectureRules {
         final Map<String, List<String>> arrows = new LinkedHashMap<>();
         final List<String> ring = List.of("config", "membership", "totem");
         final List<String> protocols = with(ring, "quorum", "cpg");
-        final List<String> upToApi =
-                with(protocols, API, "client", "memory", "calls", "storage", "journal", "settings", "spi");
+        final List<String> upToApi = with(
+                protocols,
+                API,
+                "clientprotocol",
+                "migration",
+                "memory",
+                "calls",
+                "storage",
+                "journal",
+                "settings",
+                "spi");
         // A service knows the node by its API and by spi, and knows nothing of the ring below them.
-        final List<String> service = List.of("quorum", "memory", "calls", "spi", "client", API);
+        final List<String> service = List.of("quorum", "memory", "calls", "spi", "clientprotocol", API);
         final List<String> all = with(
                 upToApi,
+                "client",
                 "node",
                 "replicated",
                 "map",
@@ -127,10 +137,12 @@ final class ArchitectureRules {
         arrows.put("cmap", List.of());
         arrows.put("cfg", List.of());
         arrows.put(API, protocols);
-        arrows.put("client", List.of(API));
+        arrows.put("clientprotocol", List.of(API));
+        arrows.put("client", List.of(API, "clientprotocol"));
+        arrows.put("migration", List.of());
         arrows.put("memory", List.of(API));
         arrows.put("calls", List.of(API, "memory"));
-        arrows.put("storage", with(ring, "quorum", "memory"));
+        arrows.put("storage", with(ring, "quorum", "memory", "migration"));
         arrows.put("discovery", ring);
         arrows.put("journal", with(ring, "memory"));
         arrows.put("settings", with(protocols, "aeron"));

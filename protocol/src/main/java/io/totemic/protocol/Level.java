@@ -1,0 +1,58 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.protocol;
+
+/**
+ * The release whose protocol a node speaks. A ring has the level of its oldest member, and a build knows two levels:
+ * its own and that of the previous release. Each difference between them is a named question here.
+ */
+public enum Level {
+    V0_6("0.6"),
+    V0_7("0.7");
+
+    /** The level of this build. */
+    public static final Level CURRENT = V0_7;
+
+    private final String release;
+
+    Level(final String release) {
+        this.release = release;
+    }
+
+    /** Whether a new cluster waits for all its nodes before it gets an identity. */
+    @MixedWith(V0_6)
+    public boolean awaitsAllFounders() {
+        return this != V0_6;
+    }
+
+    /** Whether each node says if it holds a state only in memory, and refuses durable writes beside such a node. */
+    @MixedWith(V0_6)
+    public boolean keepsDiskPromises() {
+        return this != V0_6;
+    }
+
+    /** Whether a put can replace a dead job. */
+    @MixedWith(V0_6)
+    public boolean replacesDeadJobs() {
+        return this != V0_6;
+    }
+
+    /** Whether all nodes put their prefix before the names of locks and fences. */
+    @MixedWith(V0_6)
+    public boolean prefixesAllNames() {
+        return this != V0_6;
+    }
+
+    /** The numbers by which a node of this level announces itself. */
+    public Capabilities capabilities() {
+        return this == V0_7 ? Capabilities.OWN : Capabilities.OWN.minus(Capabilities.NONE.plus(43));
+    }
+
+    /** The release, such as {@code 0.7}. */
+    @Override
+    public String toString() {
+        return release;
+    }
+}
