@@ -5,9 +5,9 @@
 package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.KeyChange;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -5,10 +5,10 @@
 package io.totemic.management;
 
 import io.totemic.Keys;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.message.KeyState;
 import java.util.List;
 import java.util.Optional;

@@ -6,9 +6,9 @@ package io.totemic.node;
 
 import io.totemic.Keys;
 import io.totemic.config.ProtectionConfig;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.spi.Encryption;
 import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.core.EncryptionAgreement;

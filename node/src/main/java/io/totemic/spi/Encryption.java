@@ -6,8 +6,8 @@ package io.totemic.spi;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.config.ProtectionConfig;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.KeyChange;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -6,11 +6,11 @@ package io.totemic.simulation;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ProtectionConfig;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.crypto.CryptoModel;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.schedule.Action;

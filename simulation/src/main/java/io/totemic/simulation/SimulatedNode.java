@@ -8,7 +8,7 @@ import io.totemic.node.NodeGuardian;
 import io.totemic.node.NodeRuntime;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Deadlines;
-import io.totemic.protocol.KeyChange;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.settings.NodeSettings;

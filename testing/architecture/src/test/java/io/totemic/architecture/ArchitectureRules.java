@@ -59,7 +59,7 @@ final class ArchitectureRules {
     /** Module packages from the bottom up, each with the modules that it may use. */
     private static final Map<String, List<String>> ARROWS = arrows();
 
-    private static final Set<String> STATUSES = Set.of("StateName", "PeerStatus", "LinkFault", "CpgCounters", "Lag");
+    private static final Set<String> STATUSES = Set.of("Lag");
     private static final List<String> SIMULATED = List.of("protocol", "config", "membership", "totem", "quorum", "cpg");
     private static final List<String> URGENT = List.of(
             "membership",

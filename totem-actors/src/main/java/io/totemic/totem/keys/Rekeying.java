@@ -5,12 +5,12 @@
 package io.totemic.totem.keys;
 
 import io.totemic.config.ProtectionConfig;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;

@@ -7,7 +7,6 @@ package io.totemic.totem.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -21,6 +20,7 @@ import io.totemic.protocol.codec.FrameFault;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.crypto.CryptoModel;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.crypto.KeyRing;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.totem.BarrierCommand;

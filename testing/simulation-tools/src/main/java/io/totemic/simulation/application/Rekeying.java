@@ -4,9 +4,9 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;

@@ -5,9 +5,9 @@
 package io.totemic.totem.keys.core;
 
 import io.totemic.protocol.Guarantee;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.message.KeyState;
 
 /** What the key agreement asks its actor to do. */

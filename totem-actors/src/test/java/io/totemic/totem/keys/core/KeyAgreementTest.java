@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
-import io.totemic.protocol.KeyChange;
 import io.totemic.protocol.KeyStatus.MemberKeys;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.crypto.KeyChange;
 import io.totemic.protocol.message.KeyState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

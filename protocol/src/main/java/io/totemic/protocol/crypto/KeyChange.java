@@ -2,8 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.protocol;
+package io.totemic.protocol.crypto;
 
+import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.KeyState;
 
 /** The result of a key change that an operator requested. */
