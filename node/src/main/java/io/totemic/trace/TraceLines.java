@@ -6,6 +6,7 @@ package io.totemic.trace;
 
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -18,8 +19,10 @@ import io.totemic.protocol.group.GroupMember;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
 
 /**
  * The format of a trace, version 1. A file contains one or more incarnations of one node. Each begins with a header and
@@ -28,7 +31,7 @@ import java.util.StringJoiner;
  * <pre>
  * totemic-trace 1 node 3 incarnation 1753170000123 base 1753170000123000000 cluster demo
  * 1200 state GATHER 3.4 15
- * 5400 regular 1.8 1,2,3 joined 1,2 uses 0
+ * 5400 regular 1.8 1,2,3 joined 1,2 uses 0.7
  * 5400 transitional 1.8 from 3.4 members 3 left -
  * 7000 token 1.8 12 seq 5 aru 4
  * 7010 originated 1.8:6 3 9f31c20a
@@ -52,7 +55,7 @@ import java.util.StringJoiner;
  *
  * <pre>
  * 1200 missing all
- * 1210 ring 1.8 1,2,3 joined 1,2 uses 0
+ * 1210 ring 1.8 1,2,3 joined 1,2 uses 0.7
  * 7000 missing frames
  * 7910 delivered 1.8:7+16 2 ?
  * </pre>
@@ -89,6 +92,8 @@ public final class TraceLines {
 
     /** The highest number of further frames in a line. */
     public static final int MORE_MAX = 63;
+
+    private static final Pattern CAPABILITY_NUMBERS = Pattern.compile("none|\\d+(,\\d+){0,63}");
 
     private TraceLines() {}
 
@@ -156,6 +161,19 @@ public final class TraceLines {
     private static String regular(final long atNs, final String word, final RegularConfiguration regular) {
         return atNs + " " + word + " " + regular.ringId() + " " + list(regular.members()) + " joined "
                 + list(regular.joined()) + " uses " + regular.capabilities();
+    }
+
+    /**
+     * The level that the word after {@code uses} stands for. Releases up to 0.6 wrote the numbers of capabilities
+     * there, or {@code none}; their rings count as of the oldest level.
+     *
+     * @throws IllegalArgumentException if the word is neither
+     */
+    public static Level levelOf(final String word) {
+        if (!CAPABILITY_NUMBERS.matcher(word).matches()) {
+            return Level.parse(word);
+        }
+        return List.of(word.split(",")).contains("43") ? Level.V0_7 : Level.OLDEST;
     }
 
     /** A token was accepted. */

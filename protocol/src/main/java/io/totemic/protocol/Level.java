@@ -4,6 +4,8 @@
  */
 package io.totemic.protocol;
 
+import java.util.stream.Stream;
+
 /**
  * The release whose protocol a node speaks. A ring has the level of its oldest member, and a build knows two levels:
  * its own and that of the previous release. Each difference between them is a named question here.
@@ -15,10 +17,31 @@ public enum Level {
     /** The level of this build. */
     public static final Level CURRENT = V0_7;
 
+    /** The oldest level with which this build shares a ring. */
+    public static final Level OLDEST = V0_6;
+
     private final String release;
 
     Level(final String release) {
         this.release = release;
+    }
+
+    /**
+     * The level with this name, such as {@code 0.6}.
+     *
+     * @throws IllegalArgumentException if this build does not know it
+     */
+    public static Level parse(final String name) {
+        return Stream.of(values())
+                .filter(level -> level.release.equals(name))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "the level is '" + name + "', must be " + OLDEST + " or " + CURRENT));
+    }
+
+    /** The older one of the two levels, which a ring of such nodes has. */
+    public Level and(final Level other) {
+        return compareTo(other) <= 0 ? this : other;
     }
 
     /** Whether a new cluster waits for all its nodes before it gets an identity. */

@@ -78,4 +78,9 @@ public record MembershipStatus(
                 linkFaults,
                 new SharedCapabilities(Capabilities.NONE));
     }
+
+    /** The level of the last installed ring; the oldest level before the first ring. */
+    public Level level() {
+        return capabilities.ofRing().level();
+    }
 }

@@ -5,6 +5,7 @@
 package io.totemic.membership.core;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Release;
@@ -146,5 +147,14 @@ public record MembershipSettings(
      */
     public long joinPauseMaxNs() {
         return JOIN_PAUSE_MAX * joinNs;
+    }
+
+    /** These settings with another level. */
+    public MembershipSettings with(final Level newLevel) {
+        return with(newLevel.capabilities());
+    }
+
+    public Level level() {
+        return capabilities.level();
     }
 }

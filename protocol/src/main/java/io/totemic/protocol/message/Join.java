@@ -5,6 +5,7 @@
 package io.totemic.protocol.message;
 
 import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Release;
@@ -44,5 +45,17 @@ public record Join(
             final Capabilities capabilities,
             final long nodelist) {
         this(sender, procList, failedList, ringSeq, isLeave, capabilities, nodelist, Release.UNKNOWN);
+    }
+
+    public Join(
+            final NodeId sender,
+            final NodeSet procList,
+            final NodeSet failedList,
+            final long ringSeq,
+            final boolean isLeave,
+            final Level level,
+            final long nodelist,
+            final Release release) {
+        this(sender, procList, failedList, ringSeq, isLeave, level.capabilities(), nodelist, release);
     }
 }
