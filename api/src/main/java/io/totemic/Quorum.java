@@ -6,7 +6,6 @@ package io.totemic;
 
 import io.totemic.annotation.DoNotImplement;
 import io.totemic.config.ClusterConfig;
-import io.totemic.protocol.HypotheticalPart;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -15,7 +14,6 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.VoteChange;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -80,19 +78,5 @@ public interface Quorum {
      *
      * <p>Fails with {@code IllegalArgumentException} if a part is empty or a node is in two parts.
      */
-    default CompletionStage<List<PartitionForecast>> whatIf(final List<NodeSet> parts) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("whatIf"));
-    }
-
-    /**
-     * The same, in the former type.
-     *
-     * @deprecated use {@link #whatIf}
-     */
-    @Deprecated
-    default CompletionStage<List<HypotheticalPart>> suppose(final List<NodeSet> parts) {
-        return whatIf(parts)
-                .thenApply(forecasts ->
-                        forecasts.stream().map(HypotheticalPart::of).toList());
-    }
+    CompletionStage<List<PartitionForecast>> whatIf(List<NodeSet> parts);
 }

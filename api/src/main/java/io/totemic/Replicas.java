@@ -75,16 +75,6 @@ public final class Replicas {
         return source.forceRecovery(group);
     }
 
-    /**
-     * The former name of {@link #forceRecovery}.
-     *
-     * @deprecated use {@link #forceRecovery}
-     */
-    @Deprecated
-    public CompletionStage<Boolean> begin(final String group) {
-        return forceRecovery(group);
-    }
-
     @InternalApi
     public Source source() {
         return source;

@@ -9,19 +9,16 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
-import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
-import io.totemic.totem.link.Links;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -109,22 +106,6 @@ public final class Totemic implements Extension, TotemicNode {
         return lifecycle.start(settings);
     }
 
-    /**
-     * Like {@link #start(TotemicSettings)}, with a wrapper around the links of the node, which may observe or disturb
-     * what they carry, and with a probe.
-     *
-     * @param around returns the links that the node will use, given the real ones; called once, by a thread that may
-     *     block
-     * @param probe observes the ring events of the node and the events of its group members
-     */
-    @Deprecated
-    @InternalApi
-    public CompletionStage<Done> start(
-            final TotemicSettings settings, final UnaryOperator<Links> around, final NodeProbe probe) {
-        return lifecycle.start(
-                settings, Instrumentation.NONE.aroundLinks(around).withProbe(probe));
-    }
-
     /** Whether the node runs. Requests to a node that does not run are answered later, or never. */
     boolean isStarted() {
         return lifecycle.isStarted();
@@ -148,18 +129,6 @@ public final class Totemic implements Extension, TotemicNode {
 
     @Override
     public CompletionStage<Duration> membershipTimeout() {
-        return node.membershipTimeout();
-    }
-
-    @Override
-    @Deprecated
-    public CompletionStage<Duration> takeoverDelay() {
-        return node.membershipTimeout();
-    }
-
-    @Override
-    @Deprecated
-    public CompletionStage<Duration> separation() {
         return node.membershipTimeout();
     }
 
@@ -278,12 +247,6 @@ public final class Totemic implements Extension, TotemicNode {
     @Override
     public Replicas replicas() {
         return node.replicas();
-    }
-
-    @Override
-    @Deprecated
-    public CompletionStage<Done> subscribeQuorum(final ActorRef<VerdictChanged> subscriber) {
-        return node.quorum().subscribe(subscriber);
     }
 
     @Override

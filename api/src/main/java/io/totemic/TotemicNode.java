@@ -9,7 +9,6 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.config.NodeConfig;
 import io.totemic.protocol.NodeId;
-import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
@@ -17,7 +16,6 @@ import io.totemic.protocol.group.MemberListener;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -79,13 +77,8 @@ public interface TotemicNode {
     }
 
     /** Like {@link #join(String, Class, ActorRef, Function)}, with messages that {@code codec} encodes and decodes. */
-    default <T, M> CompletionStage<Group<T>> join(
-            final String group,
-            final PayloadCodec<T> codec,
-            final ActorRef<M> listener,
-            final Function<GroupEvent<T>, M> wrap) {
-        throw new UnsupportedOperationException("this node cannot wrap the events of a group");
-    }
+    <T, M> CompletionStage<Group<T>> join(
+            String group, PayloadCodec<T> codec, ActorRef<M> listener, Function<GroupEvent<T>, M> wrap);
 
     /**
      * The codec for messages of {@code type} in this actor system: the serializer that
@@ -95,9 +88,7 @@ public interface TotemicNode {
     <T> PayloadCodec<T> codecOf(Class<T> type);
 
     /** The same for a generic type. */
-    default <T> PayloadCodec<T> codecOf(final PayloadType<T> type) {
-        throw new UnsupportedOperationException("this node has no codecs for generic types");
-    }
+    <T> PayloadCodec<T> codecOf(PayloadType<T> type);
 
     /**
      * Joins a group whose messages are bytes. Completes when the join has been delivered on this node. The listener
@@ -146,15 +137,8 @@ public interface TotemicNode {
      * @param owner when this actor stops, the process counts as dead
      * @param windowBytes as in {@link #joinBytes(String, ActorRef, long)}; 0 for no window
      */
-    default CompletionStage<ByteGroup> joinForProcess(
-            final String group,
-            final int processId,
-            final MemberListener listener,
-            final ActorRef<?> owner,
-            final long windowBytes) {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("this node does not support members of other processes"));
-    }
+    CompletionStage<ByteGroup> joinForProcess(
+            String group, int processId, MemberListener listener, ActorRef<?> owner, long windowBytes);
 
     /** All groups of the current configuration, each with its members, in ascending order. */
     CompletionStage<SortedMap<String, List<GroupMember>>> groups();
@@ -169,44 +153,14 @@ public interface TotemicNode {
     Keys keys();
 
     /** The replicas on this node: whether they serve, and the commands that operators have for them. */
-    default Replicas replicas() {
-        return new Replicas();
-    }
-
-    /**
-     * Notifies {@code subscriber} of the quorum decision now, and of each change until the subscriber ends.
-     *
-     * @deprecated use {@link Quorum#subscribe}
-     */
-    @Deprecated
-    CompletionStage<Done> subscribeQuorum(ActorRef<VerdictChanged> subscriber);
+    Replicas replicas();
 
     /**
      * The sum of the timeouts {@code token} and {@code consensus}. A node that was cut off suspends itself and notifies
      * its users within the first, and the second is a margin for delays on that node. So code that takes over the work
      * of a lost node without a lock should wait this long. Locks pass on sooner if {@code totemic.silence} is set.
      */
-    default CompletionStage<Duration> membershipTimeout() {
-        return takeoverDelay();
-    }
-
-    /**
-     * A former name of {@link #membershipTimeout()}.
-     *
-     * @deprecated this is not the delay after which locks pass on; use {@link #membershipTimeout()}
-     */
-    @Deprecated
-    default CompletionStage<Duration> takeoverDelay() {
-        return separation();
-    }
-
-    /**
-     * A former name of {@link #membershipTimeout()}.
-     *
-     * @deprecated use {@link #membershipTimeout()}
-     */
-    @Deprecated
-    CompletionStage<Duration> separation();
+    CompletionStage<Duration> membershipTimeout();
 
     /**
      * Whether the last process of {@code node} has certainly ended, so that nothing it did can still be going on:
@@ -214,9 +168,7 @@ public interface TotemicNode {
      * an orderly way. False if this is not known, and again once the node is heard from. The work of a node that has
      * ended can be taken over without waiting for the {@link #membershipTimeout()}.
      */
-    default boolean hasEnded(final NodeId node) {
-        return false;
-    }
+    boolean hasEnded(NodeId node);
 
     /** What this node currently knows of the cluster. */
     CompletionStage<ClusterView> view();
@@ -235,18 +187,14 @@ public interface TotemicNode {
 
     /** What Totemic's own services and tools use of this node. */
     @InternalApi
-    default Services services() {
-        throw new UnsupportedOperationException("only the nodes of Totemic and of its test kit can run services");
-    }
+    Services services();
 
     /** What the classes of the API need of their node. The engines get the rest from {@code NodeServices.of}. */
     @InternalApi
     interface Services {
 
         /** What the node lacks on its host, so that it is not ready; empty if it lacks nothing. */
-        default String hostProblem() {
-            return "";
-        }
+        String hostProblem();
 
         /** The value of {@code totemic.prefix}. */
         NamePrefix prefix();

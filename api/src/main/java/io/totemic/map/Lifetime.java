@@ -28,22 +28,6 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
     /** As long as the node that wrote it takes part. */
     public static final Lifetime EPHEMERAL = new Lifetime(null, true);
 
-    /**
-     * The former name of {@link #FOREVER}.
-     *
-     * @deprecated use {@link #FOREVER}
-     */
-    @Deprecated
-    public static final Lifetime FOR_EVER = FOREVER;
-
-    /**
-     * The former name of {@link #EPHEMERAL}.
-     *
-     * @deprecated use {@link #EPHEMERAL}
-     */
-    @Deprecated
-    public static final Lifetime WHILE_HERE = EPHEMERAL;
-
     private static final long TICKS_MAX = 1L << 50;
 
     /**
@@ -59,16 +43,6 @@ public record Lifetime(Duration atLeast, boolean isWhileHere) {
 
     /** A time to live: at least this long. */
     public static Lifetime ttl(final Duration time) {
-        return new Lifetime(time, false);
-    }
-
-    /**
-     * The former name of {@link #ttl}.
-     *
-     * @deprecated use {@link #ttl}
-     */
-    @Deprecated
-    public static Lifetime atLeast(final Duration time) {
         return new Lifetime(time, false);
     }
 

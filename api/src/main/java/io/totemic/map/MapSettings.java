@@ -152,16 +152,6 @@ public final class MapSettings<K, V> {
     }
 
     /**
-     * The former name of {@link #withTimeout}.
-     *
-     * @deprecated use {@link #withTimeout}
-     */
-    @Deprecated
-    public MapSettings<K, V> withPatience(final Duration atMost) {
-        return withTimeout(atMost);
-    }
-
-    /**
      * A copy with another behaviour if the most recent state may be lost; by default the value of
      * {@code totemic.replicas.new-life}.
      */

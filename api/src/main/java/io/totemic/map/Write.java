@@ -110,16 +110,6 @@ public final class Write<K, V> {
         return with(condition, Objects.requireNonNull(newLifetime, "lifetime"));
     }
 
-    /**
-     * The former name of {@link #withLifetime}.
-     *
-     * @deprecated use {@link #withLifetime}
-     */
-    @Deprecated
-    public Write<K, V> lasting(final Lifetime newLifetime) {
-        return withLifetime(newLifetime);
-    }
-
     private Write<K, V> with(final Condition newCondition, final Lifetime newLifetime) {
         return new Write<>(key, value, action, newCondition, newLifetime);
     }

@@ -23,7 +23,6 @@ import io.totemic.cpg.Cpg;
 import io.totemic.log.NodeLoggers;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.NodeId;
-import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
@@ -224,20 +223,8 @@ public final class NodeFacade implements TotemicNode {
     }
 
     @Override
-    @Deprecated
-    public CompletionStage<Done> subscribeQuorum(final ActorRef<VerdictChanged> subscriber) {
-        return quorum.subscribe(subscriber);
-    }
-
-    @Override
     public CompletionStage<Duration> membershipTimeout() {
         return protocolActors.thenApply(started -> started.membershipTimeout().get());
-    }
-
-    @Override
-    @Deprecated
-    public CompletionStage<Duration> separation() {
-        return membershipTimeout();
     }
 
     @Override

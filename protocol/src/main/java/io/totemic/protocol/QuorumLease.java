@@ -8,7 +8,6 @@ import io.totemic.annotation.InternalApi;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 
 /**
  * For how long a node may rely on its quorum without hearing from others. The lease consists of promises: each of
@@ -28,22 +27,9 @@ import java.util.function.LongSupplier;
 public final class QuorumLease {
 
     private final LeaseTerm term;
-    private final boolean isOfNode;
 
     QuorumLease(final LeaseTerm term) {
         this.term = term;
-        isOfNode = true;
-    }
-
-    /**
-     * A lease that belongs to no node and is not held.
-     *
-     * @deprecated a node makes its lease itself, see {@code Quorum.lease()}
-     */
-    @Deprecated
-    public QuorumLease(final LongSupplier nowNs) {
-        term = new LeaseTerm(nowNs);
-        isOfNode = false;
     }
 
     /**
@@ -128,36 +114,5 @@ public final class QuorumLease {
     @InternalApi
     public long nowNs() {
         return term.nowNs();
-    }
-
-    /**
-     * Sets whether there is quorum.
-     *
-     * @throws UnsupportedOperationException for the lease of a node
-     * @deprecated only the node decides this
-     */
-    @Deprecated
-    public void verdict(final boolean isNowQuorate) {
-        requireNoNode();
-        term.publish(new LeaseValue(
-                LeaseValue.NONE.basis(), isNowQuorate, term.value().untilNs()));
-    }
-
-    /**
-     * Sets when the lease expires.
-     *
-     * @throws UnsupportedOperationException for the lease of a node
-     * @deprecated only the node renews its lease
-     */
-    @Deprecated
-    public void until(final long newUntilNs) {
-        requireNoNode();
-        term.publish(new LeaseValue(LeaseValue.NONE.basis(), term.value().isInForce(), newUntilNs));
-    }
-
-    private void requireNoNode() {
-        if (isOfNode) {
-            throw new UnsupportedOperationException("only the node itself can change its quorum lease");
-        }
     }
 }

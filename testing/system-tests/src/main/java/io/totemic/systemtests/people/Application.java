@@ -47,7 +47,7 @@ public final class Application {
         totemic = Totemic.get(ActorSystem.create(Behaviors.empty(), "application", config()));
         await(totemic.start());
         map = ReplicatedMap.open(
-                totemic, "settings", MapSettings.of(String.class, String.class).withPatience(TIMEOUT));
+                totemic, "settings", MapSettings.of(String.class, String.class).withTimeout(TIMEOUT));
         locks = Locks.open(totemic, "jobs");
     }
 
@@ -96,7 +96,8 @@ public final class Application {
                     await(totemic.quorum().setExpectedVotes(Integer.parseInt(words[1])))
                             .toString();
                 case "BEGIN" ->
-                    await(totemic.replicas().begin("totemic.map/settings")).toString();
+                    await(totemic.replicas().forceRecovery("totemic.map/settings"))
+                            .toString();
                 case "LOAD" -> load();
                 case "SERVE" -> ClientPort.open(totemic, Integer.parseInt(words[1]));
                 case "NEW" -> newTypes().status();
