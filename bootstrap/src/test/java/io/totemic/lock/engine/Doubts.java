@@ -21,8 +21,7 @@ public final class Doubts {
                 confirmed.ring(),
                 new AtomicBoolean(false),
                 confirmed.absences(),
-                confirmed.absence(),
-                true));
+                confirmed.absence()));
         return () -> caller.confirm(confirmed);
     }
 }

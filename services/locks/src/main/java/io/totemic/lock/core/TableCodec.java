@@ -20,7 +20,6 @@ public final class TableCodec {
 
     private static final int HEADER_BYTES = 3 * Long.BYTES;
 
-    /** Needs capability 39. */
     private static final int HAS_VALUE = 2;
 
     private TableCodec() {}

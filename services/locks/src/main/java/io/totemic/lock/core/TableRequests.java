@@ -99,8 +99,6 @@ public final class TableRequests {
     private boolean isOpening;
     private boolean isSettling;
     private boolean isLeaving;
-    private boolean canDowngrade;
-    private boolean canPublish;
     private long numbers;
 
     /** The number of the last request that was made before the end of a start. */
@@ -208,11 +206,6 @@ public final class TableRequests {
         }
     }
 
-    /** Whether all replicas on the ring can show a value. Until they can, it is kept back. */
-    public void onCanPublish(final boolean isUnderstood) {
-        canPublish = isUnderstood;
-    }
-
     /** The holder wants to show this value. */
     public void onPublish(final long number, final String value, final Effects<TableEffect> out) {
         final Request request = requests.get(number);
@@ -243,11 +236,6 @@ public final class TableRequests {
             end(number, Notice.RELEASED, out);
             compareIfInForce(number, out);
         }
-    }
-
-    /** Whether all replicas on the ring understand a downgrade. Until they do, the lock stays exclusive. */
-    public void onCanDowngrade(final boolean isUnderstood) {
-        canDowngrade = isUnderstood;
     }
 
     /** The holder shares the lock from now on. It is notified of a grant with a new token when readers are admitted. */
@@ -587,7 +575,7 @@ public final class TableRequests {
         } else {
             tellWanted(number, request, queue, out);
         }
-        if (request.isDowngrading && canDowngrade) {
+        if (request.isDowngrading) {
             ask(request, new TableEffect.AskDowngrade(number, request.key, request.token), out);
         }
         publishIfDue(number, request, queue, out);
@@ -604,7 +592,7 @@ public final class TableRequests {
 
     private void publishIfDue(
             final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
-        if (canPublish && request.value != null && !request.value.equals(queue.value())) {
+        if (request.value != null && !request.value.equals(queue.value())) {
             ask(request, new TableEffect.AskPublish(number, request.key, request.token, request.value), out);
         }
     }

@@ -271,17 +271,6 @@ public final class TableState {
         return new Changed(isHeld ? after(key, owner, before.showing(value), now) : this, Outcome.QUEUED);
     }
 
-    /** The table without published values, which older builds cannot read. */
-    public TableState withoutValues() {
-        TableState all = this;
-        for (final Map.Entry<String, LockQueue> each : queues.entrySet()) {
-            all = each.getValue().value() == null
-                    ? all
-                    : all.with(each.getKey(), each.getValue().showing(null), recent);
-        }
-        return all;
-    }
-
     /** The table without the requests of a guest whose leases are all over, so its locks pass on at once. */
     public TableState without(final GroupMember guest, final Place now) {
         TableState all = this;

@@ -40,15 +40,8 @@ final class Caller implements LockGrant, LockEngine.News {
      *
      * @param isMember whether the table is still in its group
      * @param absence the last absence of its replica before the grant
-     * @param admitsClients whether all members of the ring wait for the leases of clients
      */
-    record Tenure(
-            QuorumLease lease,
-            RingId ring,
-            AtomicBoolean isMember,
-            Absences absences,
-            long absence,
-            boolean admitsClients) {
+    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember, Absences absences, long absence) {
         boolean isInForce() {
             return lease.isHeldOn(ring) && isMember.get() && !absences.hasBegunAfter(absence);
         }

@@ -44,7 +44,6 @@ import io.totemic.lock.engine.TableSignal.PatienceOver;
 import io.totemic.lock.engine.TableSignal.Receipt;
 import io.totemic.lock.engine.TableSignal.Withdraw;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -509,22 +508,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (isOpen) {
             requests.onDowngrade(caller.number(), effects);
         }
-        if (!isOpen
-                || requests.isShared(caller.number())
-                || !canDowngrade()
-                || watch.standing() == RingWatch.Standing.SUSPENDED) {
+        if (!isOpen || requests.isShared(caller.number()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
             caller.onDowngradeOver();
         }
-    }
-
-    private boolean canDowngrade() {
-        return ringHas(Capability.LOCK_DOWNGRADES);
-    }
-
-    private boolean ringHas(final Capability capability) {
-        return replica.observed()
-                .filter(now -> now.capabilities().has(capability))
-                .isPresent();
     }
 
     private boolean isOpen(final Caller caller) {
@@ -548,8 +534,6 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case IN_FORCE -> {
                 final View<TableState> view = replica.view();
                 final Effects<TableEffect> compared = new Effects<>();
-                requests.onCanDowngrade(canDowngrade());
-                requests.onCanPublish(ringHas(Capability.LASTING_SESSIONS));
                 requests.onState(view.state(), view.place(), view.self(), compared);
                 watch.onClients(view.state().clientLostAt(), startOf(view.state()));
                 if (watch.isSettled()) {
@@ -559,20 +543,11 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 compared.drainTo(effects::add);
                 final long absence = replica.observed().orElseThrow().ownAbsences();
                 if (tenure == null || !tenure.ring().equals(view.ring()) || tenure.absence() != absence) {
-                    tenure = new Caller.Tenure(
-                            watch.lease(),
-                            view.ring(),
-                            isMember,
-                            replica.absences,
-                            absence,
-                            ringHas(Capability.CLIENT_LOCKS));
+                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, replica.absences, absence);
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     callers().forEach(caller -> caller.confirm(tenure));
                     shownTokens.confirm(tenure::isInForce);
-                    if (!canDowngrade()) {
-                        callers().forEach(Caller::onDowngradeOver);
-                    }
                 }
             }
             case AGREEING -> requests.onAgreeing();

@@ -12,14 +12,12 @@ import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.memory.Footprint;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.HostingMachine;
-import io.totemic.replicated.engine.core.Demanding;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
 import java.nio.BufferUnderflowException;
@@ -29,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The replicated state machine of a lock table, with its codecs. */
@@ -52,10 +49,9 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
         RELEASE(5),
         /** All holders that were lost up to a place have stopped. */
         SETTLE(6),
-        /** Share the lock that is held alone; needs {@link io.totemic.protocol.Capability#LOCK_DOWNGRADES}. */
+        /** Share the lock that is held alone. */
         DOWNGRADE(7),
-
-        /** Show a value while the lock is held; needs {@link io.totemic.protocol.Capability#LASTING_SESSIONS}. */
+        /** Show a value while the lock is held. */
         PUBLISH(8);
 
         private final int code;
@@ -82,12 +78,7 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
      * @param until for {@link Kind#SETTLE}; for a downgrade or a value, the token of the holder
      * @param value empty except for {@link Kind#PUBLISH}, in which it precedes the key, after its length as an i32
      */
-    record Change(Kind kind, long requestNumber, String key, Place until, String value) implements Demanding {
-
-        @Override
-        public boolean isReadableWith(final Predicate<Capability> ringHas) {
-            return kind != Kind.PUBLISH || ringHas.test(Capability.LASTING_SESSIONS);
-        }
+    record Change(Kind kind, long requestNumber, String key, Place until, String value) {
 
         Change(final Kind kind, final long requestNumber, final String key, final Place until) {
             this(kind, requestNumber, key, until, "");
@@ -189,11 +180,6 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
             final TableState state, final GroupMember guest, final boolean isPlanned, final Place place) {
         note(state, place);
         return state.without(guest, place);
-    }
-
-    @Override
-    public TableState forOlderBuild(final TableState state) {
-        return state.withoutValues();
     }
 
     private void note(final TableState state, final Place place) {

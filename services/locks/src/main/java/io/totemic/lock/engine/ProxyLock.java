@@ -7,7 +7,6 @@ package io.totemic.lock.engine;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockGrant;
-import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.replicated.Place;
@@ -82,16 +81,9 @@ public final class ProxyLock {
         return answer() instanceof Locks.Held ? Optional.of(request.get()) : Optional.empty();
     }
 
-    /** Why the client does not get the lock, or must give it up; empty if it has the lock, or still may. */
+    /** Why the client does not get the lock; empty if it has the lock, or still may. */
     public Optional<Locks.NotHeld> refusal() {
-        if (answer() instanceof Locks.NotHeld refused) {
-            return Optional.of(refused);
-        }
-        return holder().map(Caller::tenure)
-                .filter(tenure -> !tenure.admitsClients())
-                .map(tenure -> new Locks.NotHeld(
-                        LockTable.Reason.NOT_SERVING,
-                        "a node runs a build that does not know clients: upgrade all nodes"));
+        return answer() instanceof Locks.NotHeld refused ? Optional.of(refused) : Optional.empty();
     }
 
     /** Empty until the lock is granted. */
@@ -107,7 +99,7 @@ public final class ProxyLock {
     public Duration lease() {
         final Caller holder = holder().orElse(null);
         final Caller.Tenure tenure = holder == null ? null : holder.tenure();
-        if (tenure == null || !tenure.admitsClients()) {
+        if (tenure == null) {
             return Duration.ZERO;
         }
         final Duration remaining = tenure.lease().remaining();

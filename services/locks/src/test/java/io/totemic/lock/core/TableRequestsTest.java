@@ -247,15 +247,11 @@ final class TableRequestsTest {
     }
 
     @Test
-    void shouldDowngradeOnlyWhenAllReplicasUnderstandIt() {
+    void shouldGrantADowngradeWithANewToken() {
         final long number = granted("a");
         final Place token = now();
 
         requests.onDowngrade(number, effects);
-        assertThat(effects()).isEmpty();
-
-        requests.onCanDowngrade(true);
-        requests.compareAll(effects);
         assertThat(effects()).containsExactly(new TableEffect.AskDowngrade(number, "a", token));
 
         table = table.downgrade("a", new Owner(SELF, number), token, next()).state();
@@ -269,7 +265,6 @@ final class TableRequestsTest {
     void shouldNotReviveALostLockByADowngrade() {
         final long number = granted("a");
         final Place token = now();
-        requests.onCanDowngrade(true);
         requests.onDowngrade(number, effects);
         requests.onSuspended(effects);
         effects();

@@ -27,12 +27,7 @@ public sealed interface RoleMessage {
     record Condition(boolean isDraining, boolean isBackingOff, Set<String> refused, boolean isUnproven)
             implements RoleMessage {
 
-        static final Condition WELL = new Condition(false, false, Set.of());
-
-        /** As a build sends it that does not say whether the node has proved able. */
-        public Condition(final boolean isDraining, final boolean isBackingOff, final Set<String> refused) {
-            this(isDraining, isBackingOff, refused, false);
-        }
+        static final Condition WELL = new Condition(false, false, Set.of(), false);
     }
 
     /**

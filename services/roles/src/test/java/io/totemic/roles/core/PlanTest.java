@@ -150,7 +150,8 @@ final class PlanTest {
                                 new Condition(
                                         random.nextInt(5) == 0,
                                         false,
-                                        names(workloads, each -> random.nextInt(8) == 0))));
+                                        names(workloads, each -> random.nextInt(8) == 0),
+                                        false)));
                 world.missing = random.nextInt(2);
                 world.settle(random.nextInt(1, 4), world::assertAllowed);
                 assertThat(world.queues).hasSize(mostSeats(world.nodes, names(workloads, each -> true), actives));

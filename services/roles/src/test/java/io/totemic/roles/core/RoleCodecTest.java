@@ -25,7 +25,7 @@ final class RoleCodecTest {
             "01 01 02 01 00000007 00000001 00000001 61",
             new RoleMessage.Offer(Set.of("a"), 1, 2, true, 7),
             "02 01 00 00000001 00000002 c3a4",
-            new RoleMessage.Condition(true, false, Set.of("ä")),
+            new RoleMessage.Condition(true, false, Set.of("ä"), false),
             "03 0000000000000004 0000000000000005 01 00000000 00000001 00000001 61 03 00000001 00000001 00000002",
             new RoleMessage.Orders(
                     new Place(4, 5),

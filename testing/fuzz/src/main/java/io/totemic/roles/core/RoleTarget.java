@@ -31,7 +31,7 @@ public final class RoleTarget implements FuzzTarget {
         final List<NodeId> nodes = List.of(NodeId.of(2), NodeId.of(3));
         return List.of(
                 RoleCodec.encode(new RoleMessage.Offer(Set.of("a"), 1, 2, true, 7)),
-                RoleCodec.encode(new RoleMessage.Condition(true, false, Set.of("b"))),
+                RoleCodec.encode(new RoleMessage.Condition(true, false, Set.of("b"), false)),
                 RoleCodec.encode(new RoleMessage.Orders(
                         new Place(4, 5),
                         true,
