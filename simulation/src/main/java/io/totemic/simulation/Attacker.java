@@ -4,9 +4,10 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameCodec;
@@ -287,8 +288,9 @@ final class Attacker {
                         NodeSet.EMPTY,
                         random.nextInt(1000),
                         true,
-                        Capabilities.NONE,
-                        0)
+                        Level.CURRENT,
+                        0,
+                        Release.UNKNOWN)
                 : new MergeDetect(inTheNameOf, new RingId(inTheNameOf, random.nextInt(1000)));
         final UnsafeBuffer buffer = new UnsafeBuffer(new byte[EnvelopeCodec.OVERHEAD + 1000]);
         final EnvelopeCodec codec = protection == null

@@ -6,7 +6,7 @@ package io.totemic.simulation;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.core.FlowLimits;
@@ -53,8 +53,8 @@ final class ChangedSettings {
                         changed.quorum());
     }
 
-    static NodeSettings with(final NodeSettings node, final Capabilities capabilities) {
-        return copy(node, node.membership().with(capabilities), node.totem(), node.quorum());
+    static NodeSettings with(final NodeSettings node, final Level level) {
+        return copy(node, node.membership().with(level), node.totem(), node.quorum());
     }
 
     static NodeSettings with(final NodeSettings node, final VoteQuorumSettings quorum) {

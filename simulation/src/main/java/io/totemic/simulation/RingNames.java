@@ -44,7 +44,7 @@ final class RingNames {
     Configuration named(final Configuration configuration) {
         if (configuration instanceof RegularConfiguration regular) {
             return new RegularConfiguration(
-                    nameOf(regular.ringId()), regular.members(), regular.joined(), regular.capabilities());
+                    nameOf(regular.ringId()), regular.members(), regular.joined(), regular.level());
         }
         final TransitionalConfiguration transitional = (TransitionalConfiguration) configuration;
         return new TransitionalConfiguration(

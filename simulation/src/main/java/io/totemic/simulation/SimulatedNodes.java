@@ -7,7 +7,7 @@ package io.totemic.simulation;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.node.NodeGuardian;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.settings.NodeSettings;
 import io.totemic.simulation.check.Trace;
@@ -47,7 +47,7 @@ final class SimulatedNodes {
         private final SimulatedClock clock;
         private final SimulatedKeys keys;
         private final SimulatedFile file;
-        private Capabilities capabilities = Capabilities.OWN;
+        private Level level = Level.CURRENT;
         /** Null unless an operator handles the files. */
         private SimulatedHost host;
 
@@ -141,7 +141,7 @@ final class SimulatedNodes {
         } else if (action instanceof Action.LoseDisk lose) {
             place(lose.node()).disk.lose();
         } else if (action instanceof Action.Build build) {
-            place(build.node()).capabilities = build.capabilities();
+            place(build.node()).level = build.level();
         } else if (action instanceof Action.StoreRing store) {
             place(store.node()).disk.put(store.ringSeq());
         } else if (action instanceof Action.SlowDisk slow) {
@@ -326,7 +326,7 @@ final class SimulatedNodes {
         }
         final Trace.ProcessId process = new Trace.ProcessId(node, ++place.incarnations);
         trace.started(process, scheduling.nowNs());
-        trace.understands(process, place.capabilities);
+        trace.hasLevel(process, place.level);
         if (place.disk.losses() > place.lossesAtStart) {
             place.lossesAtStart = place.disk.losses();
             trace.diskLost(process);
@@ -365,7 +365,7 @@ final class SimulatedNodes {
         final NodeSettings read = place.host == null
                 ? ChangedSettings.with(place.settings, place.file.quorum())
                 : ChangedSettings.startedWith(place.settings, place.host.config());
-        final NodeSettings settings = ChangedSettings.with(read, place.capabilities);
+        final NodeSettings settings = ChangedSettings.with(read, place.level);
         return settings.protection().isPresent() || place.keys.isEncryptionWritten()
                 ? settings.with(place.keys.protection())
                 : settings;

@@ -4,19 +4,20 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * R6: the members of a ring use exactly what all of them understand, even if they are of different builds.
+ * R6: a ring has the level of its oldest member.
  *
- * <p>Traces of real nodes do not say what a process understands. There the members are only compared with each other.
+ * <p>Traces of real nodes do not say which level a process has. There the members are only compared with each other.
  */
 public final class OneLanguage implements Checker {
 
@@ -27,7 +28,7 @@ public final class OneLanguage implements Checker {
 
     @Override
     public String property() {
-        return "a ring uses the capabilities that all its members have, and all members agree on them";
+        return "a ring has the level of its oldest member, and all members agree on it";
     }
 
     /** The configuration that one process installed for a ring. */
@@ -51,22 +52,22 @@ public final class OneLanguage implements Checker {
     private static void check(
             final Trace trace, final TreeMap<NodeId, Reported> reportedTo, final Consumer<String> violations) {
         final Reported first = reportedTo.firstEntry().getValue();
-        final Capabilities used = first.configuration().capabilities();
-        Capabilities understood = Capabilities.ALL;
+        final Level used = first.configuration().level();
         for (final Reported received : reportedTo.values()) {
-            if (!received.configuration().capabilities().equals(used)) {
-                violations.accept("ring " + first.configuration().ringId() + " uses capabilities " + used + " at "
-                        + first.process() + " and " + received.configuration().capabilities() + " at "
+            if (received.configuration().level() != used) {
+                violations.accept("ring " + first.configuration().ringId() + " has level " + used + " at "
+                        + first.process() + " and " + received.configuration().level() + " at "
                         + received.process());
             }
-            understood = understood.and(trace.understoodBy(received.process()));
         }
-        final boolean isKnown = !understood.equals(Capabilities.ALL);
         final boolean areAllThere =
                 reportedTo.size() == first.configuration().members().size();
-        if (isKnown && (areAllThere ? !used.equals(understood) : !understood.hasAll(used))) {
-            violations.accept("ring " + first.configuration().ringId() + " uses capabilities " + used
-                    + " where its members " + reportedTo.keySet() + " understand " + understood);
-        }
+        reportedTo.values().stream()
+                .flatMap(received -> trace.levelOf(received.process()).stream())
+                .min(Comparator.naturalOrder())
+                .filter(oldest -> areAllThere ? used != oldest : used.compareTo(oldest) > 0)
+                .ifPresent(oldest ->
+                        violations.accept("ring " + first.configuration().ringId() + " has level " + used
+                                + " where the oldest of its members " + reportedTo.keySet() + " has " + oldest));
     }
 }

@@ -4,9 +4,9 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -177,7 +178,7 @@ public final class Trace {
     private final Map<ProcessId, GroupMember> settled = new LinkedHashMap<>();
     private boolean isCutShort;
     private final Map<ProcessId, Life> lives = new LinkedHashMap<>();
-    private final Map<ProcessId, Capabilities> understood = new HashMap<>();
+    private final Map<ProcessId, Level> levels = new HashMap<>();
     private final Set<NodeId> partlyKnown = new TreeSet<>();
     private final Set<GroupMember> leaving = new HashSet<>();
     private final List<BiConsumer<ProcessId, RingEvent>> watches = new ArrayList<>();
@@ -195,14 +196,14 @@ public final class Trace {
         lives.put(process, new Life(atNs, Life.FOR_EVER));
     }
 
-    /** Notes what the build of {@code process} understands. */
-    public void understands(final ProcessId process, final Capabilities capabilities) {
-        understood.put(process, capabilities);
+    /** Notes the level of the build of {@code process}. */
+    public void hasLevel(final ProcessId process, final Level level) {
+        levels.put(process, level);
     }
 
-    /** What the build of {@code process} understands; every possible capability if that is unknown. */
-    Capabilities understoodBy(final ProcessId process) {
-        return understood.getOrDefault(process, Capabilities.ALL);
+    /** The level of the build of {@code process}, if that is known. */
+    Optional<Level> levelOf(final ProcessId process) {
+        return Optional.ofNullable(levels.get(process));
     }
 
     /** Notes that {@code process} has ended. It may have crashed some time before, see {@link #crashed}. */

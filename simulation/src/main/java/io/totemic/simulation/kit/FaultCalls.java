@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.kit;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.Action;
@@ -74,10 +74,10 @@ final class FaultCalls {
             return call("NodeId.of", node.value());
         } else if (value instanceof List<?> list) {
             return call("List.of", list.toArray());
+        } else if (value instanceof Level level) {
+            return Level.class.getName() + "." + level.name();
         } else if (value instanceof Enum<?> constant) {
             return nameOf(constant.getDeclaringClass()) + "." + constant.name();
-        } else if (value instanceof Capabilities capabilities) {
-            return Capabilities.class.getName() + ".parse(\"" + capabilities + "\")";
         } else if (LinkConditions.ROUGH.equals(value)) {
             return "LinkConditions.ROUGH";
         } else if (value instanceof Record record) {

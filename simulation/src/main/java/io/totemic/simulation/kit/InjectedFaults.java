@@ -117,8 +117,8 @@ final class InjectedFaults {
     }
 
     /**
-     * Totemic keeps its promises only while a majority keeps its disks. A node of an older build would keep durable
-     * states from serving even after the faults, so only the profile that is about builds may start one.
+     * Totemic keeps its promises only while a majority keeps its disks. A node of the previous release would refuse
+     * what is new even after the faults, so only the profile that is about builds may start one.
      */
     private boolean isSurvivable(final Action action, final FaultProfile profile) {
         if (action instanceof Action.LoseDisk lose) {

@@ -4,30 +4,19 @@
  */
 package io.totemic.simulation.schedule;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import java.util.List;
 import java.util.ListIterator;
 import java.util.SplittableRandom;
 
 /**
- * Draws the build of each node: one that does not report its capabilities, the current one, or one of two that have
- * more capabilities. Half of the starts draw again, so that nodes are upgraded and downgraded. Single-use.
+ * Draws the build of each node: the previous release or the current one. Half of the starts draw again, so that nodes
+ * are upgraded and downgraded. Single-use.
  */
 final class MixedBuilds {
 
-    /**
-     * Capabilities that no build has: the last of the 32 that fit into the header of a frame, and the first beyond
-     * them.
-     */
-    private static final int LATER = Capabilities.NUMBER_MAX;
-
-    private static final int MUCH_LATER = 32;
-
-    private static final List<Capabilities> BUILDS = List.of(
-            Capabilities.NONE,
-            Capabilities.OWN,
-            Capabilities.OWN.plus(LATER),
-            Capabilities.OWN.plus(LATER).plus(MUCH_LATER));
+    /** One draw in this many is the previous release. */
+    private static final int PREVIOUS_IN = 4;
 
     private final SplittableRandom random;
 
@@ -42,8 +31,8 @@ final class MixedBuilds {
             final Step step = each.next();
             if (step.action() instanceof Action.Start start && random.nextBoolean()) {
                 each.previous();
-                each.add(new Step(
-                        step.atNs(), new Action.Build(start.node(), BUILDS.get(random.nextInt(BUILDS.size())))));
+                final Level level = random.nextInt(PREVIOUS_IN) == 0 ? PreviousRelease.LEVEL : Level.CURRENT;
+                each.add(new Step(step.atNs(), new Action.Build(start.node(), level)));
                 each.next();
             }
         }

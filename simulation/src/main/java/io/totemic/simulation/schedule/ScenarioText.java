@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.schedule;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.math.BigDecimal;
@@ -97,7 +97,7 @@ public final class ScenarioText {
         } else if (action instanceof Action.LoseDisk lose) {
             return "lose-disk " + lose.node();
         } else if (action instanceof Action.Build build) {
-            return "build " + build.node() + " " + build.capabilities();
+            return "build " + build.node() + " " + build.level();
         } else if (action instanceof Action.StoreRing store) {
             return "store-ring " + store.node() + " " + Long.toHexString(store.ringSeq());
         } else if (action instanceof Action.SlowDisk slow) {
@@ -277,7 +277,7 @@ public final class ScenarioText {
                 case "slow" -> new Action.Slow(node(words[2]), Integer.parseInt(words[3]));
                 case "clock" -> new Action.JumpClock(node(words[2]), ns(words[3]));
                 case "lose-disk" -> new Action.LoseDisk(node(words[2]));
-                case "build" -> new Action.Build(node(words[2]), Capabilities.parse(words[3]));
+                case "build" -> new Action.Build(node(words[2]), Level.parse(words[3]));
                 case "store-ring" -> new Action.StoreRing(node(words[2]), Long.parseUnsignedLong(words[3], 16));
                 case "slow-disk" -> new Action.SlowDisk(node(words[2]), ns(words[3]));
                 case "partition" ->

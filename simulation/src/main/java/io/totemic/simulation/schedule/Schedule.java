@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.schedule;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.time.Duration;
@@ -103,8 +103,8 @@ public record Schedule(List<Step> steps) {
         }
 
         /** See {@link Action.Build}. */
-        public Builder buildOf(final int node, final Capabilities capabilities) {
-            return act(new Action.Build(NodeId.of(node), capabilities));
+        public Builder buildOf(final int node, final Level level) {
+            return act(new Action.Build(NodeId.of(node), level));
         }
 
         /** See {@link Action.LoseDisk}. */

@@ -44,7 +44,7 @@ final class NodeRemoval {
         } else if (action instanceof Action.StoreRing store) {
             return node(store.node()).map(node -> new Action.StoreRing(node, store.ringSeq()));
         } else if (action instanceof Action.Build build) {
-            return node(build.node()).map(node -> new Action.Build(node, build.capabilities()));
+            return node(build.node()).map(node -> new Action.Build(node, build.level()));
         } else if (action instanceof Action.SlowDisk slow) {
             return node(slow.node()).map(node -> new Action.SlowDisk(node, slow.writeNs()));
         } else if (action instanceof Action.Congest congest) {

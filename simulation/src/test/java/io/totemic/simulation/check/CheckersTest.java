@@ -32,8 +32,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.StateName;
@@ -59,8 +59,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each checker accepts correct runs, and reports a run that has the fault it exists for. */
 final class CheckersTest {
-
-    private static final Capabilities FIRST = Capabilities.NONE.plus(0);
 
     /** A trace in which a checker must find a violation, and a part of its message. */
     record Fault(Class<? extends Checker> checker, String says, Consumer<HandMadeTrace> events) {
@@ -612,18 +610,18 @@ final class CheckersTest {
 
     private static List<Fault> faultsOfRings() {
         return List.of(
-                new Fault(OneLanguage.class, "uses capabilities 0 at 1#1 and none at 2#1", t -> {
-                    t.installUsing(FIRST, P);
-                    t.installUsing(Capabilities.NONE, Q);
+                new Fault(OneLanguage.class, "has level 0.7 at 1#1 and 0.6 at 2#1", t -> {
+                    t.installUsing(Level.V0_7, P);
+                    t.installUsing(Level.V0_6, Q);
                 }),
-                new Fault(OneLanguage.class, "uses capabilities 0 where its members [1] understand none", t -> {
-                    t.trace.understands(P, Capabilities.NONE);
-                    t.installUsing(FIRST, P);
+                new Fault(OneLanguage.class, "has level 0.7 where the oldest of its members [1] has 0.6", t -> {
+                    t.trace.hasLevel(P, Level.V0_6);
+                    t.installUsing(Level.V0_7, P);
                 }),
-                new Fault(OneLanguage.class, "uses capabilities none where its members [1, 2] understand 0", t -> {
-                    t.trace.understands(P, FIRST);
-                    t.trace.understands(Q, FIRST.plus(1));
-                    t.installUsing(Capabilities.NONE, P, Q);
+                new Fault(OneLanguage.class, "has level 0.6 where the oldest of its members [1, 2] has 0.7", t -> {
+                    t.trace.hasLevel(P, Level.V0_7);
+                    t.trace.hasLevel(Q, Level.V0_7);
+                    t.installUsing(Level.V0_6, P, Q);
                 }),
                 new Fault(OneToken.class, "hop 7 of ring 1.4", t -> {
                     t.trace.happened(P, new Trace.TokenAccepted(RING_A, 7, 5, 5, 0));

@@ -4,7 +4,7 @@
  */
 package io.totemic.simulation.check;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -170,23 +170,26 @@ final class HandMadeTrace {
 
     void install(final RingId ringId, final NodeSet members, final Trace.ProcessId... processes) {
         for (final Trace.ProcessId process : processes) {
-            trace.happened(process, new Trace.Configured(new RegularConfiguration(ringId, members, NodeSet.EMPTY), 0));
+            trace.happened(
+                    process,
+                    new Trace.Configured(new RegularConfiguration(ringId, members, NodeSet.EMPTY, Level.CURRENT), 0));
         }
     }
 
-    /** Installs a ring of P and Q with these capabilities. */
-    void installUsing(final Capabilities capabilities, final Trace.ProcessId... processes) {
+    /** Installs a ring of P and Q with this level. */
+    void installUsing(final Level level, final Trace.ProcessId... processes) {
         for (final Trace.ProcessId process : processes) {
             trace.happened(
-                    process,
-                    new Trace.Configured(new RegularConfiguration(RING_A, BOTH, NodeSet.EMPTY, capabilities), 0));
+                    process, new Trace.Configured(new RegularConfiguration(RING_A, BOTH, NodeSet.EMPTY, level), 0));
         }
     }
 
     void installAt(final long atNs, final RingId ringId, final NodeSet members, final Trace.ProcessId... processes) {
         for (final Trace.ProcessId process : processes) {
             trace.happened(
-                    process, new Trace.Configured(new RegularConfiguration(ringId, members, NodeSet.EMPTY), atNs));
+                    process,
+                    new Trace.Configured(
+                            new RegularConfiguration(ringId, members, NodeSet.EMPTY, Level.CURRENT), atNs));
         }
     }
 

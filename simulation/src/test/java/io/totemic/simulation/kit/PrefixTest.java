@@ -19,8 +19,8 @@ import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.ReplicatedQueue;
@@ -179,9 +179,9 @@ final class PrefixTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @MixedWith(Level.V0_6)
     void shouldExcludeTheHoldersOfANodeOfRelease06(final SimulatedCluster cluster) {
-        final Capabilities of06 = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
-        cluster.act(new Action.Build(NodeId.of(1), of06)).start().awaitOneRing();
+        cluster.act(new Action.Build(NodeId.of(1), Level.V0_6)).start().awaitOneRing();
         final SharedMap<String, Long> old = cluster.coordinator(1).map("shop/stock", String.class, Long.class);
         final var elections = cluster.openOnEach(node -> LeaderElection.open(node, "boss"));
         cluster.runUntil(
@@ -205,9 +205,9 @@ final class PrefixTest {
     }
 
     @SimulatedTest(seeds = 1)
+    @MixedWith(Level.V0_6)
     void shouldRefuseTheFirstWriteOfAFormerHolderOnRelease06AfterItsReturn(final SimulatedCluster cluster) {
-        final Capabilities of06 = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
-        cluster.act(new Action.Build(NodeId.of(1), of06)).start().awaitOneRing();
+        cluster.act(new Action.Build(NodeId.of(1), Level.V0_6)).start().awaitOneRing();
         final SharedMap<String, Long> old = cluster.coordinator(1).map("shop/stock", String.class, Long.class);
         setPrefix(cluster.totemic(2), SHOP);
         final SharedMap<String, Long> stock = ReplicatedMap.open(cluster.totemic(2), "stock", NUMBERS);

@@ -7,8 +7,6 @@ package io.totemic.simulation.kit;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -125,21 +123,6 @@ final class TurningEncryptionOnTest {
         expectEncrypting(cluster.runFor(Duration.ofSeconds(15)), nodes(2));
         assertThat(cluster.view(1).ringId()).isEqualTo(ring);
         expectEncrypting(cluster.writeEncryption(nodes(3)).awaitOneRing(LONG), cluster.all());
-    }
-
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void shouldRefuseTheReloadWithAMemberOfAnEarlierBuild(final SimulatedCluster cluster) {
-        final Capabilities earlier = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.BUSY_NETWORKS.number()));
-        cluster.allowEncryption()
-                .act(new Action.Build(NodeId.of(3), earlier))
-                .start()
-                .awaitOneRing();
-
-        final ReloadResult result = reload(cluster.writeEncryption(cluster.all()));
-
-        assertThat(((ReloadResult.Refused) result).reasons())
-                .allMatch(reason -> reason.contains("cannot turn encryption on while it runs: upgrade it first"));
-        expectEncrypting(cluster.runFor(MOMENT).expectMembers(cluster.all(), 1, 2, 3), NodeSet.EMPTY);
     }
 
     @SimulatedTest(nodes = 4, seeds = 6)

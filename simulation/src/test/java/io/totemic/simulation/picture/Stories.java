@@ -5,6 +5,7 @@
 package io.totemic.simulation.picture;
 
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -40,7 +41,8 @@ final class Stories {
             trace.started(process, 0);
             trace.happened(process, new Trace.StateEntered(StateName.GATHER, GatherReason.INTERFACE_CHANGE, RING, 0));
             trace.happened(process, new Trace.StateEntered(StateName.OPERATIONAL, null, RING, 10 * MS));
-            trace.happened(process, new Trace.Configured(new RegularConfiguration(RING, both, both), 10 * MS));
+            trace.happened(
+                    process, new Trace.Configured(new RegularConfiguration(RING, both, both, Level.CURRENT), 10 * MS));
         }
         trace.happened(FIRST, new Trace.TokenAccepted(RING, 1, 0, 0, 11 * MS));
         trace.happened(FIRST, new Trace.FrameOriginated(frame, 11 * MS));
@@ -60,7 +62,8 @@ final class Stories {
                         new TransitionalConfiguration(NEXT, RING, NodeSet.of(ONE), NodeSet.of(TWO)), 4_213 * MS));
         trace.happened(
                 FIRST,
-                new Trace.Configured(new RegularConfiguration(NEXT, NodeSet.of(ONE), NodeSet.EMPTY), 4_213 * MS));
+                new Trace.Configured(
+                        new RegularConfiguration(NEXT, NodeSet.of(ONE), NodeSet.EMPTY, Level.CURRENT), 4_213 * MS));
         final Schedule schedule = Schedule.builder()
                 .start(1, 2)
                 .at(Duration.ofMillis(1_500))

@@ -9,10 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipFsm;
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.codec.FrameCodec;
@@ -94,7 +95,7 @@ final class RefusedFramesTest {
     @Test
     void shouldRefuseListsThatDoNotFitTheirFrame() {
         final byte[] token = bytes(CommitToken.create(NODE_1, 9, BOTH));
-        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0));
+        final byte[] join = bytes(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Level.CURRENT, 0, Release.UNKNOWN));
         final byte[] forged = join.clone();
         ByteBuffer.wrap(forged)
                 .order(ByteOrder.LITTLE_ENDIAN)
@@ -114,13 +115,24 @@ final class RefusedFramesTest {
         final MembershipFsm fsm = started();
 
         fsm.onJoin(
-                new Join(OUTSIDE, NodeSet.of(NODE_1, OUTSIDE), NodeSet.EMPTY, 100, false, Capabilities.NONE, 0),
+                new Join(
+                        OUTSIDE,
+                        NodeSet.of(NODE_1, OUTSIDE),
+                        NodeSet.EMPTY,
+                        100,
+                        false,
+                        Level.CURRENT,
+                        0,
+                        Release.UNKNOWN),
                 0,
                 effects);
         fsm.onForeignMessage(OUTSIDE, new RingId(OUTSIDE, 100), 0, effects);
         assertThat(effects.isEmpty()).as("nothing came of it").isTrue();
 
-        fsm.onJoin(new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false, Capabilities.NONE, 0), 0, effects);
+        fsm.onJoin(
+                new Join(NODE_2, BOTH.plus(OUTSIDE), NodeSet.EMPTY, 5, false, Level.CURRENT, 0, Release.UNKNOWN),
+                0,
+                effects);
         assertThat(effects.asList())
                 .filteredOn(MembershipEffect.SendJoin.class::isInstance)
                 .isNotEmpty()
@@ -136,7 +148,7 @@ final class RefusedFramesTest {
     @Test
     void shouldNotCommitToARingWithANodeThatIsNotInTheNodelist() {
         final MembershipFsm fsm = started();
-        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0), 0, effects);
+        fsm.onJoin(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Level.CURRENT, 0, Release.UNKNOWN), 0, effects);
 
         fsm.onCommitToken(CommitToken.create(NODE_1, 9, BOTH.plus(OUTSIDE)), 0, effects);
 
@@ -154,7 +166,7 @@ final class RefusedFramesTest {
                         0,
                         SECOND_NS * 6 / 5,
                         SECOND_NS / 5,
-                        Capabilities.OWN,
+                        Level.CURRENT.capabilities(),
                         true),
                 bound -> bound / 2);
         fsm.start(0, 0, effects);

@@ -8,8 +8,6 @@ import static io.totemic.simulation.ring.Runs.at;
 import static io.totemic.simulation.schedule.Schedule.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.simulation.check.Trace;
@@ -159,7 +157,13 @@ final class RetransmissionTest {
      */
     @Test
     void shouldNumberNoMoreThanFitsIntoTheQueueOfWhoIsBehind() {
-        final Schedule schedule = Runs.send(startWithoutBeacons(), 2, at(5_000), at(12_000), Duration.ofMillis(50), 400)
+        final Schedule schedule = Runs.send(
+                        Schedule.builder().at(Duration.ZERO).start(1, 2, 3),
+                        2,
+                        at(5_000),
+                        at(12_000),
+                        Duration.ofMillis(50),
+                        400)
                 .at(at(5_000))
                 .degrade(nodes(1, 2), nodes(3), FrameStream.DATA, LinkConditions.CALM.losing(1000))
                 .at(END)
@@ -172,17 +176,12 @@ final class RetransmissionTest {
                 .with("window_size", 300)
                 .with("max_messages", 100)
                 .with("fail_recv_const", 10_000)
+                .with("totemic.exclude_sick", "no")
                 .of(schedule);
 
         for (final Run run : runs) {
             assertThat(longestRange(run)).as("seed %d", run.seed()).isBetween(QUEUE_SLOTS - 1_000, QUEUE_SLOTS);
         }
-    }
-
-    /** On a ring with an older build, a node that receives nothing is not excluded before {@code fail_recv_const}. */
-    private static Schedule.Builder startWithoutBeacons() {
-        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.BEACONS.number()));
-        return Schedule.builder().at(Duration.ZERO).buildOf(3, older).start(1, 2, 3);
     }
 
     /**

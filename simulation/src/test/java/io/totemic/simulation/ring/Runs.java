@@ -47,7 +47,11 @@ final class Runs {
 
     /** Sets a key of section totem. */
     Runs with(final String key, final int value) {
-        totem.put(key, Integer.toString(value));
+        return with(key, Integer.toString(value));
+    }
+
+    Runs with(final String key, final String value) {
+        totem.put(key, value);
         return this;
     }
 

@@ -8,9 +8,6 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ByteGroup;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.simulation.junit.SimulatedTest;
@@ -55,11 +52,9 @@ final class ThrottledRingTest {
     }
 
     /** Node 3 misses some hundred frames at the moment when node 1 throttles the ring. */
-    @SimulatedTest(nodes = 3, seeds = 5)
+    @SimulatedTest(nodes = 3, seeds = 5, totem = "totemic.exclude_sick: no")
     void shouldSendAgainWhatIsMissing(final SimulatedCluster cluster) {
-        // With beacons, node 3 would be excluded before the ring is throttled.
-        cluster.act(new Action.Build(
-                NodeId.of(3), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.BEACONS.number()))));
+        // By default, node 3 would be excluded before the ring is throttled.
         cluster.start().awaitOneRing();
         final ActorRef<Object> sleeper = join(cluster, 1);
         final ByteGroup sender = cluster.await(

@@ -7,7 +7,7 @@ package io.totemic.simulation.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -46,8 +46,8 @@ final class ScenarioTextTest {
                 .throwError(3, ThrownError.OUT_OF_MEMORY, ProtocolActor.HOLDER, 12)
                 .loseDisk(1)
                 .storeRing(1, -8)
-                .buildOf(1, Capabilities.NONE.plus(0).plus(40))
-                .buildOf(2, Capabilities.NONE)
+                .buildOf(1, Level.CURRENT)
+                .buildOf(2, PreviousRelease.LEVEL)
                 .pause(3, Duration.ofMillis(1500))
                 .slow(3, 40)
                 .jumpClock(3, Duration.ofSeconds(-2))
@@ -74,8 +74,8 @@ final class ScenarioTextTest {
                 .contains(
                         "\n1 crash 1\n",
                         "\n1 store-ring 1 fffffffffffffff8\n",
-                        "\n1 build 1 0,40\n",
-                        "\n1 build 2 none\n",
+                        "\n1 build 1 0.7\n",
+                        "\n1 build 2 0.6\n",
                         "\n1 pause 3 1.5\n",
                         "\n1 clock 3 -2\n")
                 .contains("\n1.000000001 partition 1 | 2,3\n", "\n1.000000001 cut 1 > 2,3\n")
@@ -89,7 +89,7 @@ final class ScenarioTextTest {
                 "1 crash; a word is missing at the end",
                 "1 crash 4; node 4 is not among the 3 nodes",
                 "1 melt 2; unknown action melt",
-                "1 build 2 64; capability is 64, must be 0..63",
+                "1 build 2 0.5; the level is '0.5', must be 0.6 or 0.7",
                 "1 cut 1 - 2; expected >, found -",
                 "x crash 2; ",
                 "0.0000000001 crash 2; ",

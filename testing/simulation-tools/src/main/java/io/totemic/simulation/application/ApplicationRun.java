@@ -4,12 +4,11 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.kit.SimulationFailure;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
@@ -107,7 +106,7 @@ public final class ApplicationRun {
         final Application application = new Application(stage, true);
         final Episode.Cast cast = start(application);
         IntStream.range(0, stage.setup().hasOnlyKeepers() ? 3 : 2).forEach(any -> application.startClient());
-        if (stage.setup().isOlderBuild()) {
+        if (stage.setup().beginsWithPreviousRelease()) {
             stage.runFor(stage.limits().takeover().plus(stage.upTo(CALM_MAX)));
             new RollingRestart().play(cast);
         }
@@ -158,16 +157,8 @@ public final class ApplicationRun {
             if (setup.followsCorosync()) {
                 cluster.host(host.value()).inheritRingSeq(LAST_RING_OF_COROSYNC);
             }
-            if (setup.isOlderBuild()) {
-                final Capabilities newest = Capabilities.NONE
-                        .plus(Capability.UPKEEP.number())
-                        .plus(Capability.CONTAINED_FAILURES.number())
-                        .plus(Capability.LASTING_SESSIONS.number())
-                        .plus(Capability.JOINT_GUARANTEES.number())
-                        .plus(Capability.BUSY_NETWORKS.number())
-                        .plus(Capability.THIRD_EDITION.number())
-                        .plus(Capability.RELEASE_0_7.number());
-                cluster.act(new Action.Build(host, Capabilities.OWN.minus(newest)));
+            if (setup.beginsWithPreviousRelease()) {
+                cluster.act(new Action.Build(host, PreviousRelease.LEVEL));
             }
         }
         stage.hosts().distribute(setup.nodes());

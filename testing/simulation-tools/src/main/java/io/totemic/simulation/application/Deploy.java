@@ -46,9 +46,6 @@ final class Deploy implements Episode {
     private final Map<NodeId, Duration> restarts = new TreeMap<>();
     private final Set<String> confirmed = new TreeSet<>();
 
-    /** The jobs of sessions that may have ended with their node. */
-    private final Set<String> mayRunTwice = new TreeSet<>();
-
     private Cast cast;
     private Stage stage;
     private int jobs;
@@ -126,7 +123,7 @@ final class Deploy implements Episode {
         final NodeId node = instance.totemic().self();
         startsNew = asNew;
         startsBroken = release.isBroken();
-        restart(node);
+        stage.cluster().leave(node.value()).start(node.value());
         stage.await(
                 "Service",
                 TimeLimits.CALLS,
@@ -134,19 +131,6 @@ final class Deploy implements Episode {
         cast.operator().awaitReady();
         leaving = null;
         return successorOf(instance).orElseThrow();
-    }
-
-    /** A session that was opened beside an older build ends with its node, and loses the jobs that it is running. */
-    private void restart(final NodeId node) {
-        final List<Release> mayBeBound = releases.values().stream()
-                .filter(each -> stage.setup().isOlderBuild()
-                        && each.instance instanceof ClientInstance
-                        && each.instance.node().equals(Optional.of(node)))
-                .toList();
-        // A handler ends at the first step after its work, and its client then has to tell the node.
-        final Duration since = stage.now().minus(STEP.multipliedBy(2));
-        stage.cluster().leave(node.value()).start(node.value());
-        mayBeBound.forEach(release -> mayRunTwice.addAll(release.jobsSince(since)));
     }
 
     private Optional<Instance> successorOf(final Instance former) {
@@ -258,10 +242,8 @@ final class Deploy implements Episode {
     }
 
     private void checkDeploy() {
-        reports.successes.forEach((job, runs) -> stage.findings()
-                .check(
-                        runs <= (mayRunTwice.contains(job) ? 2 : 1),
-                        () -> "Containment: job " + job + " has run twice in a deploy"));
+        reports.successes.forEach((job, runs) ->
+                stage.findings().check(runs <= 1, () -> "Containment: job " + job + " has run twice in a deploy"));
         stage.findings()
                 .check(
                         reports.callsOfBroken < jobs / 2,

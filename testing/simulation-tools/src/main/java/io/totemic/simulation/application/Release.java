@@ -72,7 +72,6 @@ final class Release implements PayloadCodec<String> {
     private final Stage stage;
     private final Reports reports;
     private final List<Running> running = new ArrayList<>();
-    private final Map<String, Duration> endOfWork = new TreeMap<>();
     private final List<Subscription> consumers = new ArrayList<>();
     private boolean isNew;
     private boolean isBroken;
@@ -148,16 +147,8 @@ final class Release implements PayloadCodec<String> {
         }
         final Duration work = Kind.of(job.value()) == Kind.LONG ? LONG_WORK : stage.upTo(WORK_MAX);
         final CompletableFuture<Void> done = new CompletableFuture<>();
-        endOfWork.put(job.value(), stage.now().plus(work));
         running.add(new Running(job.value(), stage.now().plus(work), done));
         return done;
-    }
-
-    /** The jobs whose handlers were still working here at that time, or have begun since. */
-    List<String> jobsSince(final Duration time) {
-        return endOfWork.keySet().stream()
-                .filter(job -> endOfWork.get(job).compareTo(time) >= 0)
-                .toList();
     }
 
     /** Ends the handlers whose time is over. Returns false if one of them has ended the process. */

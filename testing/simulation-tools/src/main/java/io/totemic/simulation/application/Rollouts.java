@@ -6,14 +6,14 @@ package io.totemic.simulation.application;
 
 import io.totemic.TotemicNode;
 import io.totemic.memory.FrozenState;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.engine.BackupAttempt;
 import io.totemic.replicated.engine.Backups;
 import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import java.time.Duration;
@@ -34,7 +34,8 @@ import java.util.stream.Stream;
  * waits for its readiness probe. No deploy may stick, nothing confirmed may be lost, and nothing destroyed may return.
  * A backup is taken now and then, and must be whole.
  *
- * <p>In one run of three, instances may also run release 0.5 of Totemic, which holds only what its application opens.
+ * <p>In one run of three, instances may also be old: they run the previous release of Totemic, and have opted out of
+ * keeping the states of the cluster, so they hold only what their application opens.
  */
 final class Rollouts implements Episode {
 
@@ -77,7 +78,7 @@ final class Rollouts implements Episode {
         accounts = new Accounts(stage);
         mayBeOld = Math.floorMod(stage.cluster().seed(), 3) == 0;
         if (mayBeOld || !cast.application().areAllKeeping()) {
-            stage.findings().count(mayBeOld ? "rollouts with nodes of 0.5" : "rollouts after opting in");
+            stage.findings().count(mayBeOld ? "rollouts with old instances" : "rollouts after opting in");
             deploy(List.of(), hosts(), mayBeOld ? hosts() : NodeSet.EMPTY);
         }
         for (int number = 0; number < DEPLOYS; number++) {
@@ -119,7 +120,7 @@ final class Rollouts implements Episode {
         return release;
     }
 
-    /** A daemon runs no state machine, and 0.5 loses a map in memory when a release drops it. */
+    /** A daemon runs no state machine, and old instances lose a map in memory when a release drops it. */
     private boolean isPossible(final Feature.Kind kind) {
         return switch (kind) {
             case MACHINE -> hosts().equals(stage.hosts().nodes());
@@ -131,7 +132,7 @@ final class Rollouts implements Episode {
     private void deploy(final List<Feature> release, final NodeSet hosts, final NodeSet asOld) {
         stage.findings()
                 .tell("deploy of " + release + " with accounts of class " + accounts.drawEdition() + " to " + hosts
-                        + (asOld.isEmpty() ? "" : ", 0.5 on " + asOld));
+                        + (asOld.isEmpty() ? "" : ", old on " + asOld));
         destroyed.removeAll(release);
         for (NodeSet left = hosts; !left.isEmpty(); ) {
             final NodeId host = stage.anyOf(left);
@@ -153,9 +154,7 @@ final class Rollouts implements Episode {
         // Until its successor runs, the old process counts too.
         old = asOld ? old.plus(host) : old;
         cast.application().setKeeping(host, !asOld);
-        final Capabilities ofOld = Capabilities.OWN.minus(
-                Capabilities.NONE.plus(Capability.THIRD_EDITION.number()).plus(Capability.RELEASE_0_7.number()));
-        stage.cluster().act(new Action.Build(host, asOld ? ofOld : Capabilities.OWN));
+        stage.cluster().act(new Action.Build(host, asOld ? PreviousRelease.LEVEL : Level.CURRENT));
         final TotemicNode former = stage.totemic(host);
         if (isKilled) {
             stage.cluster().kill(host.value());
@@ -221,7 +220,7 @@ final class Rollouts implements Episode {
         }
     }
 
-    /** Beside 0.5 a backup may fail, but none that succeeds may lack anything. */
+    /** Beside old instances a backup may fail, but none that succeeds may lack anything. */
     private void backUp(final TotemicNode node) {
         final Map<Feature, Integer> confirmations = new LinkedHashMap<>();
         features.forEach(feature -> confirmations.put(feature, feature.confirmations()));

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param initialSeq the seq behind which each ring begins; 0 for young rings
  * @param mayEncryptLater whether the nodes begin without encryption, and a reload may turn it on
  * @param followsCorosync whether the hosts have the low ring sequences that Corosync has left
- * @param isOlderBuild whether the nodes begin with the previous build, and are upgraded first
+ * @param beginsWithPreviousRelease whether the nodes are upgraded first
  * @param prefix of all instances of the application
  * @param pause the mean time between two calls of one instance to one service
  */
@@ -34,7 +34,7 @@ record Setup(
         boolean isEncrypted,
         boolean mayEncryptLater,
         boolean followsCorosync,
-        boolean isOlderBuild,
+        boolean beginsWithPreviousRelease,
         NamePrefix prefix,
         Duration pause) {
 
@@ -136,7 +136,7 @@ record Setup(
                         hasSmallBudget ? "a small budget" : "",
                         isEncrypted ? "encryption" : "",
                         followsCorosync ? "sequences of Corosync" : "",
-                        isOlderBuild ? "an older build" : "",
+                        beginsWithPreviousRelease ? "the previous release" : "",
                         prefix.isEmpty() ? "" : "a prefix")
                 .filter(trait -> !trait.isEmpty())
                 .toList();

@@ -4,11 +4,10 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.util.Collections;
@@ -21,11 +20,8 @@ final class CatchUps {
 
     private static final int LONG_CHUNK_BYTES = 1024;
 
-    /** One history in this many has nodes of a build without the later capabilities of replicas. */
+    /** One history in this many has a node of the previous release. */
     private static final int MIXED_BUILDS = 4;
-
-    private static final Capabilities EARLIER = Capabilities.OWN.minus(
-            Capabilities.NONE.plus(Capability.LOG_TAILS.number()).plus(Capability.TURNS_AT_KEYS.number()));
 
     private final Set<ReplicaRegistry.CaughtUp> counted = Collections.newSetFromMap(new IdentityHashMap<>());
     private final SimulatedCluster cluster;
@@ -47,7 +43,7 @@ final class CatchUps {
     void mixBuilds() {
         if (cluster.random().nextInt(MIXED_BUILDS) == 0) {
             cluster.act(new Action.Build(
-                    NodeId.of(1 + cluster.random().nextInt(cluster.all().size())), EARLIER));
+                    NodeId.of(1 + cluster.random().nextInt(cluster.all().size())), PreviousRelease.LEVEL));
             counts.put("mixed builds", 1L);
         }
     }

@@ -117,7 +117,6 @@ final class ClientHistory implements History {
 
     @Override
     public List<String> run() {
-        Variation.drawBuild(cluster, this::count);
         cluster.keepOn(IntStream.rangeClosed(1, cluster.all().size()).toArray())
                 .start()
                 .awaitOneRing();

@@ -115,7 +115,7 @@ public enum HistoryKind {
     /** All services together, on nodes, keepers and clients, through every fault and the procedures of the manual. */
     APPLICATION(cluster -> new ApplicationHistory(cluster, ApplicationRun.Scope.EVERYTHING)),
 
-    /** Releases and rollbacks that add and drop states, with a readiness probe, backups, and nodes of 0.5. */
+    /** Releases and rollbacks that add and drop states, with a readiness probe, backups, and old instances. */
     ROLLOUTS(cluster -> new ApplicationHistory(cluster, ApplicationRun.Scope.ROLLOUTS));
 
     @SuppressWarnings("ImmutableEnumChecker") // lambdas without state

@@ -5,7 +5,6 @@
 package io.totemic.simulation.histories;
 
 import io.totemic.PayloadCodec;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
@@ -16,6 +15,7 @@ import io.totemic.replicated.ReplicationSettings;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,22 +110,20 @@ final class MapHistory implements History {
                 "client",
                 node -> MapClient.create(
                         "client " + node.self(), replicas.on(node.self().value()), this));
-        final boolean isMixed = cluster.random().nextInt(MIXED_BUILDS) == 0 && !variation.hasDevice();
-        if (isMixed) {
-            // Some nodes are of a build that knows neither witnesses nor devices.
+        if (cluster.random().nextInt(MIXED_BUILDS) == 0) {
             cluster.all().asList().stream()
                     .filter(node -> cluster.random().nextInt(3) == 0)
-                    .forEach(node -> cluster.act(new Action.Build(node, Capabilities.NONE)));
+                    .forEach(node -> cluster.act(new Action.Build(node, PreviousRelease.LEVEL)));
         }
         cluster.start().awaitOneRing().runFor(FIRST);
         new CarefulFaults(cluster, knowing::contains, PAUSE_MAX_MS)
                 .with(variation)
                 .inject(FAULTS, () -> {});
         cluster.settle().runFor(LAST);
-        if (variation.hasBlockedReplicas() && !isMixed && cluster.all().size() == 3) {
+        if (variation.hasBlockedReplicas() && cluster.all().size() == 3) {
             outdateABlockedReplica();
         }
-        if (variation.hasBlockedReplicas() && !isMixed) {
+        if (variation.hasBlockedReplicas()) {
             encoding.inject(cluster);
             cluster.runFor(LAST);
         }

@@ -246,7 +246,7 @@ final class MovesHistory implements History {
     /** Returns false if anything is lost. */
     private boolean beat() {
         final Duration sent = cluster.now();
-        if (!(await(send(new SessionCall.Heartbeat(session, 0))) instanceof Answer.Status status)) {
+        if (!(await(send(new SessionCall.Heartbeat(session, 0, null))) instanceof Answer.Status status)) {
             return false;
         }
         status.locks().stream()

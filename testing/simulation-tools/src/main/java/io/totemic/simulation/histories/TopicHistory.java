@@ -107,7 +107,6 @@ final class TopicHistory implements History {
 
     @Override
     public List<String> run() {
-        Variation.drawBuild(cluster, ledger::count);
         keeper.forEach(node -> cluster.keepOn(node.value()));
         cluster.openOnEach(node -> {
             knowing.remove(node.self());

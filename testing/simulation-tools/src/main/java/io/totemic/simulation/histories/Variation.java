@@ -5,11 +5,7 @@
 package io.totemic.simulation.histories;
 
 import io.totemic.map.MapSettings;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.simulation.ClusterSettings;
-import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.Scenario;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,7 +15,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -77,16 +72,6 @@ public record Variation(
     /** Whether the frames of this seed have twenty packets, in a history that congests ports. */
     static boolean hasLongFrames(final long seed) {
         return Math.floorMod(seed, 3) == 1;
-    }
-
-    /** With every fifth seed, the nodes have an older build, so that the sessions of clients end with their node. */
-    static void drawBuild(final SimulatedCluster cluster, final Consumer<String> count) {
-        if (Math.floorMod(cluster.seed(), 5) == 2) {
-            count.accept("runs whose sessions end with their node");
-            final Capabilities older =
-                    Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()));
-            cluster.all().forEach(node -> cluster.act(new Action.Build(node, older)));
-        }
     }
 
     private static Set<Setting> settingsOf(final HistoryKind kind) {

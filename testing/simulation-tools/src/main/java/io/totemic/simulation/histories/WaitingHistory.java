@@ -11,8 +11,7 @@ import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.queue.Due;
@@ -24,6 +23,7 @@ import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.From;
@@ -43,12 +43,12 @@ import java.util.function.Function;
 
 /**
  * Entries, jobs and events wait for minutes in states that are seldom written, so that their ticks are put off. Nodes
- * crash, leave, are cut off, and return with an older build. Every third seed has no faults.
+ * crash, leave, are cut off, and return with the previous release. Every third seed has no faults.
  *
  * <ul>
  *   <li>Early: nothing ends before its time.
  *   <li>Late: everything ends within 3 s after its time, plus what the faults meanwhile may have cost.
- *   <li>Limit: all nodes end with the limit that was set last, or with none if an older build has served since.
+ *   <li>Limit: all nodes end with the limit that was set last.
  * </ul>
  */
 final class WaitingHistory implements History {
@@ -228,7 +228,7 @@ final class WaitingHistory implements History {
             case 1 -> cluster.leave(node).runFor(absence);
             case 2 -> cluster.partition(one, cluster.all().minus(one)).runFor(absence);
             case 3 -> cluster.pause(node, absence).runFor(absence);
-            case 4 -> serveWithOlderBuild(node, absence);
+            case 4 -> serveWithPreviousRelease(node, absence);
             default -> {
                 counts.merge("blackouts", 1L, Long::sum);
                 cluster.all().forEach(each -> cluster.crash(each.value()));
@@ -239,18 +239,16 @@ final class WaitingHistory implements History {
         faultSince = null;
     }
 
-    private void serveWithOlderBuild(final int node, final Duration time) {
-        counts.merge("returns of an older build", 1L, Long::sum);
-        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.UPKEEP.number()));
+    private void serveWithPreviousRelease(final int node, final Duration time) {
+        counts.merge("returns of the previous release", 1L, Long::sum);
         cluster.kill(node)
-                .act(new Action.Build(NodeId.of(node), older))
+                .act(new Action.Build(NodeId.of(node), PreviousRelease.LEVEL))
                 .start(node)
                 .awaitOneRing();
-        cluster.runUntil("all states serve beside an older build", this::allServe, LAST)
+        cluster.runUntil("all states serve beside the previous release", this::allServe, LAST)
                 .runFor(time);
-        limitBytes = 0;
         checkLimits();
-        cluster.kill(node).act(new Action.Build(NodeId.of(node), Capabilities.OWN));
+        cluster.kill(node).act(new Action.Build(NodeId.of(node), Level.CURRENT));
     }
 
     private void setLimit() {

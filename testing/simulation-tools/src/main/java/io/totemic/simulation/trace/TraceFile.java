@@ -4,8 +4,8 @@
  */
 package io.totemic.simulation.trace;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -263,16 +263,16 @@ final class TraceFile {
     private Trace.Configured regular(final long atNs, final String[] words) {
         requireWord(words, 4, "joined");
         return new Trace.Configured(
-                new RegularConfiguration(ring(words[2]), nodes(words[3]), nodes(words[5]), capabilities(words)), atNs);
+                new RegularConfiguration(ring(words[2]), nodes(words[3]), nodes(words[5]), level(words)), atNs);
     }
 
-    /** Nodes of builds without capabilities do not record what their ring uses, which is nothing that needs one. */
-    private Capabilities capabilities(final String[] words) {
+    /** Recordings of the first releases have no such word. */
+    private Level level(final String[] words) {
         if (words.length <= 6) {
-            return Capabilities.NONE;
+            return Level.OLDEST;
         }
         requireWord(words, 6, "uses");
-        return Capabilities.parse(words[7]);
+        return TraceLines.levelOf(words[7]);
     }
 
     private Reported received(final long atNs, final String[] words) {

@@ -14,14 +14,10 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
 import io.totemic.map.StaleTokenException;
 import io.totemic.map.Write;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -101,21 +97,6 @@ final class FencedMapTest {
             cluster.crash(1, 2, 3).start();
 
             expectStale(cluster, maps.on(3).fencedBy("shoes", EARLIER).put("shoes", 1L));
-        });
-    }
-
-    @Test
-    void shouldRefuseAFenceBesideABuildThatWouldNotCheckIt() {
-        THREE.check(cluster -> {
-            cluster.act(new Action.Build(
-                    NodeId.of(2),
-                    Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.JOINT_GUARANTEES.number()))));
-            final ServicePerNode<ReplicatedMap<String, Long>> maps = openOnEach(cluster);
-            cluster.start().await(maps.on(1).put("shoes", 1L), LONG);
-
-            assertThat(failureOf(cluster, maps.on(1).fencedBy("shoes", LATER).put("shoes", 2L)))
-                    .cause()
-                    .hasMessageContaining("upgrade all nodes");
         });
     }
 }

@@ -144,7 +144,7 @@ final class ApplicationHistoryTest {
                         "rollbacks",
                         "backups",
                         "states destroyed",
-                        "rollouts with nodes of 0.5",
+                        "rollouts with old instances",
                         "confirmed increments of fields",
                         "runs with a prefix");
     }

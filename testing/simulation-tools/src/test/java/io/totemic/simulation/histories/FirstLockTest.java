@@ -13,8 +13,8 @@ import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -138,16 +138,14 @@ final class FirstLockTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @MixedWith(Level.V0_6)
     void shouldNotBeginToWaitAfterAnUpgrade(final SimulatedCluster given) {
         prepare(given);
-        final Capabilities ofLastRelease =
-                Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
-        cluster.all().forEach(node -> cluster.act(new Action.Build(node, ofLastRelease)));
+        cluster.all().forEach(node -> cluster.act(new Action.Build(node, Level.V0_6)));
         start(3, 1, 2);
         expectGrant(1);
 
-        cluster.act(new Action.Build(NodeId.of(1), Capabilities.OWN))
-                .act(new Action.Build(NodeId.of(2), Capabilities.OWN));
+        cluster.act(new Action.Build(NodeId.of(1), Level.CURRENT)).act(new Action.Build(NodeId.of(2), Level.CURRENT));
         expectGrantAfterRestartOf(1, 2);
     }
 

@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
@@ -181,20 +179,6 @@ final class HiddenSicknessTest {
             }
 
             expectNamed(12, Symptom.DISTANT);
-        });
-    }
-
-    @Test
-    void shouldSendNoTrialsBesideAnOlderBuild() {
-        Seeds.ofNodes(3).count(1).check(given -> {
-            cluster = given;
-            cluster.act(new Action.Build(
-                    NodeId.of(1),
-                    Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.JOINT_GUARANTEES.number()))));
-            cluster.start().awaitOneRing().runFor(Duration.ofSeconds(5));
-            degrade(nodes(2), nodes(1, 3), FrameStream.DATA, LOST);
-
-            expectNamed(15, Symptom.DATA_LOST);
         });
     }
 }

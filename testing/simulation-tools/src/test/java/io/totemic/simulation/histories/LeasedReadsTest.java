@@ -8,14 +8,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -67,13 +63,6 @@ final class LeasedReadsTest {
     @SimulatedTest(seeds = 2)
     void shouldOrderReadsWhileOneNodeIsNotSetToLeases(final SimulatedCluster simulated) {
         assertOrdered(open(simulated, node -> node == 1 ? ORDERED : LEASED));
-    }
-
-    @SimulatedTest(seeds = 2)
-    void shouldOrderReadsBesideABuildWithoutPromises(final SimulatedCluster simulated) {
-        simulated.act(new Action.Build(
-                NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.PULSES.number()))));
-        assertOrdered(open(simulated, node -> LEASED));
     }
 
     @SimulatedTest(seeds = 2)

@@ -10,12 +10,9 @@ import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.List;
@@ -76,10 +73,6 @@ final class RotationsTest {
     }
 
     private void start(final SimulatedCluster simulated) {
-        simulated
-                .all()
-                .forEach(node -> simulated.act(new Action.Build(
-                        node, Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.SEQUENCER.number())))));
         cluster = simulated.start().awaitOneRing();
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(HOP.toNanos(), 0))
                 .runFor(A_WHILE);

@@ -17,8 +17,6 @@ import io.totemic.keeper.Voter;
 import io.totemic.lock.LeaderElection;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.ExactlyOnce;
@@ -93,11 +91,7 @@ final class KeeperBesideApplicationsTest {
     }
 
     @SimulatedTest(seeds = 4)
-    void shouldStoreOnlyWhatTheApplicationsStoreEvenBesideAnOlderBuild(final SimulatedCluster cluster) {
-        if (cluster.seed() > 2) {
-            cluster.act(new Action.Build(
-                    NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.KEEPERS.number()))));
-        }
+    void shouldStoreOnlyWhatTheApplicationsStore(final SimulatedCluster cluster) {
         final KeptCluster kept = new KeptCluster(cluster, 3);
         final boolean isDurable = cluster.seed() % 2 == 0;
 

@@ -12,8 +12,8 @@ import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.NewLife;
@@ -300,7 +300,7 @@ final class DurableMapTest {
         open(simulated, IN_MEMORY);
         await(on(1).put("old", 0));
 
-        deploy(1, DURABLE, Capabilities.OWN);
+        deploy(1, DURABLE, Level.CURRENT);
         assertThatThrownBy(() -> await(on(1).put("refused", 1)))
                 .hasStackTraceContaining("REFUSED")
                 .hasStackTraceContaining("nodes 2 3 have opened it with ofInMemory");
@@ -310,8 +310,8 @@ final class DurableMapTest {
                 .as("ready, so that the deploy goes on")
                 .isTrue();
 
-        deploy(2, DURABLE, Capabilities.OWN);
-        deploy(3, DURABLE, Capabilities.OWN);
+        deploy(2, DURABLE, Level.CURRENT);
+        deploy(3, DURABLE, Level.CURRENT);
         await(on(1).put("new", 1));
         cluster.crash(1, 2, 3);
         start(2, 3);
@@ -320,16 +320,16 @@ final class DurableMapTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @MixedWith(Level.V0_6)
     void shouldServeThroughAnUpgradeFromAReleaseThatHadItInMemory(final SimulatedCluster simulated) {
-        final Capabilities former = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
-        simulated.all().forEach(node -> simulated.act(new Action.Build(node, former)));
+        simulated.all().forEach(node -> simulated.act(new Action.Build(node, Level.V0_6)));
         open(simulated, IN_MEMORY);
 
         // Two nodes are upgraded and go back, and then all are upgraded.
         final int[] nodes = {1, 2, 2, 1, 1, 2, 3};
         for (int step = 0; step < nodes.length; step++) {
             final boolean isBack = step == 2 || step == 3;
-            deploy(nodes[step], isBack ? IN_MEMORY : DURABLE, isBack ? former : Capabilities.OWN);
+            deploy(nodes[step], isBack ? IN_MEMORY : DURABLE, isBack ? Level.V0_6 : Level.CURRENT);
             await(on(nodes[step]).put("step " + step, step));
         }
         cluster.crash(1, 2, 3);
@@ -338,7 +338,7 @@ final class DurableMapTest {
         assertThat(keysOn(3)).hasSize(nodes.length);
     }
 
-    private void deploy(final int node, final MapSettings<String, Integer> next, final Capabilities build) {
+    private void deploy(final int node, final MapSettings<String, Integer> next, final Level build) {
         settings = next;
         cluster.leave(node).act(new Action.Build(NodeId.of(node), build));
         start(node);
@@ -375,23 +375,5 @@ final class DurableMapTest {
         start();
 
         assertThat(whyNotReady(1)).contains("may be lost");
-    }
-
-    @SimulatedTest(nodes = 3, seeds = 1)
-    void shouldNotServeBesideABuildThatWouldNotWaitForDisks(final SimulatedCluster simulated) {
-        open(simulated, DURABLE);
-        await(on(1).put("a", 1));
-        settings = IN_MEMORY;
-        cluster.kill(3)
-                .act(new Action.Build(
-                        NodeId.of(3),
-                        Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.DURABLE_STATE.number()))));
-
-        start(3);
-        assertThat(whyNotReady(1)).contains("upgrade or stop it");
-        assertThat(on(3).local().isServing()).isFalse();
-
-        cluster.kill(3);
-        assertThat(keysOn(1)).containsOnly("a");
     }
 }

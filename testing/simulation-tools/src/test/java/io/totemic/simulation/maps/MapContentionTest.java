@@ -9,16 +9,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
-import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -107,18 +102,6 @@ final class MapContentionTest {
                 .as("the functions of a node share one round")
                 .allMatch(i -> results.get(i + 3) == results.get(i) + 1);
         assertThat(attempts).as("the nodes need one, two and three rounds").hasValueLessThanOrEqualTo(30 + 60 + 90);
-    }
-
-    @SimulatedTest(seeds = 1)
-    void shouldEndAFunctionWithinTheTimeoutBesideAnOlderBuild(final SimulatedCluster cluster) {
-        cluster.act(new Action.Build(
-                NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.TURNS_AT_KEYS.number()))));
-        final List<ReplicatedMap<String, Long>> maps = open(cluster);
-        final CompletionStage<Entry<Long>> update = maps.get(2).update("gold", price -> -1L);
-
-        writeUntil(cluster, maps, update, new ArrayList<>());
-
-        assertThatThrownBy(() -> update.toCompletableFuture().join()).hasCauseInstanceOf(NotDoneException.class);
     }
 
     @SimulatedTest(seeds = 2)

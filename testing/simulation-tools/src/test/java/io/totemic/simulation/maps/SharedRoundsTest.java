@@ -12,9 +12,6 @@ import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedClient;
@@ -254,23 +251,6 @@ final class SharedRoundsTest {
             cluster.await(writer.put("visits", 0L), LONG);
 
             assertThat(cluster.now().minus(died)).isBetween(Duration.ofMillis(500), Duration.ofSeconds(2));
-        });
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void shouldCountRightBesideANodeOfTheLastRelease(final Caller caller) {
-        THREE.check(cluster -> {
-            cluster.act(new Action.Build(
-                    NodeId.of(3), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.THIRD_EDITION.number()))));
-            startWithSlowDisks(cluster);
-
-            final List<Entry<Long>> entries = countAtOnce(cluster, caller.mapOn(cluster, 1), 20);
-
-            assertThat(entries)
-                    .map(Entry::value)
-                    .isEqualTo(LongStream.rangeClosed(1, 20).boxed().toList());
-            assertThat(entries).map(Entry::version).isSorted().doesNotHaveDuplicates();
         });
     }
 }

@@ -9,8 +9,8 @@ import static io.totemic.simulation.queues.Workshop.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.Subscription;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Schedule;
@@ -121,9 +121,9 @@ final class DefaultRulesTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
+    @MixedWith(Level.V0_6)
     void shouldKeepADeadJobBesideANodeThatCannotReplaceIt(final SimulatedCluster cluster) {
-        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.RELEASE_0_7.number()));
-        final WorkQueue<String> queue = open(cluster.act(new Action.Build(NodeId.of(3), older)));
+        final WorkQueue<String> queue = open(cluster.act(new Action.Build(NodeId.of(3), Level.V0_6)));
         bury(queue, "mail", "wrong");
 
         assertThat(shop.await(queue.submit("mail", "right"))).isEqualTo(Submission.DEAD);

@@ -10,9 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.map.Subscription;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.queue.DeadJob;
 import io.totemic.queue.DoNotRetryException;
 import io.totemic.queue.Job;
@@ -25,7 +22,6 @@ import io.totemic.queue.WorkQueue;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.StateType;
 import java.io.IOException;
@@ -389,37 +385,6 @@ final class RealHandlersTest {
         shop.run(SECOND.multipliedBy(3));
         assertThat(drained).isCompleted();
         assertThat(shop.isEmpty()).isTrue();
-    }
-
-    /** The follower and the dead job stay when the rules go back, and the consumer's terms return with the upgrade. */
-    @SimulatedTest(nodes = 3, seeds = 2)
-    void shouldLoseNoJobWhileANodeOfAnOlderBuildIsInTheRing(final SimulatedCluster cluster) {
-        open(cluster);
-        final List<String> values = new ArrayList<>();
-        shop.on(1).consumeAsync(2, Redelivery.RENEWING.withDeadJobsKeptFor(SECOND.multipliedBy(30)), job -> {
-            values.add(job.value());
-            return job.value().equals("bad")
-                    ? CompletableFuture.failedFuture(new DoNotRetryException(""))
-                    : shop.work(MINUTE);
-        });
-        shop.on(1).put("sync", "first");
-        shop.on(1).put("old", "bad");
-        shop.run(SECOND);
-        assertThat(shop.await(shop.on(1).resubmit("sync", "second"))).isEqualTo(Submission.RUNNING);
-
-        final Capabilities older =
-                Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.CONTAINED_FAILURES.number()));
-        cluster.act(new Action.Build(NodeId.of(3), older)).restart(3).awaitOneRing();
-        shop.run(SECOND);
-        assertThat(values).containsExactlyInAnyOrder("first", "bad", "second");
-        final String refusal =
-                shop.await(shop.on(3).submit("sync", "").handle((found, failure) -> String.valueOf(failure)));
-        assertThat(refusal).contains("REFUSED", "upgrade all nodes");
-
-        cluster.act(new Action.Build(NodeId.of(3), Capabilities.OWN)).restart(3).awaitOneRing();
-        shop.on(1).put("new", "bad");
-        shop.run(MINUTE.plusSeconds(40));
-        assertThat(shop.dead()).map(job -> job.id() + " " + job.cause()).containsExactly("old UNKNOWN");
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

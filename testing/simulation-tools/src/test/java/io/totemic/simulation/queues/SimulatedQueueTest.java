@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
 import io.totemic.map.Subscription;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.queue.DeadJob;
 import io.totemic.queue.Due;
@@ -23,6 +23,7 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.PreviousRelease;
 import io.totemic.spi.NodeServices;
 import java.io.IOException;
 import java.time.Duration;
@@ -356,10 +357,10 @@ final class SimulatedQueueTest {
     @SimulatedTest(seeds = 1)
     void shouldNotHoldUpTheRollingDeployThatIntroducesIt(final SimulatedCluster given) {
         cluster = given;
-        cluster.all().forEach(node -> cluster.act(new Action.Build(node, new Capabilities((1L << 17) - 1))));
+        cluster.all().forEach(node -> cluster.act(new Action.Build(node, PreviousRelease.LEVEL)));
         cluster.start().awaitOneRing();
         for (final NodeId node : cluster.all()) {
-            cluster.act(new Action.Build(node, Capabilities.OWN))
+            cluster.act(new Action.Build(node, Level.CURRENT))
                     .restart(node.value())
                     .awaitOneRing();
             first = open(node.value(), TEXTS);

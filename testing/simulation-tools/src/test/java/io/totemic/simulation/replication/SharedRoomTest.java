@@ -19,9 +19,6 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.SharedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
@@ -30,7 +27,6 @@ import io.totemic.replicated.StateKind;
 import io.totemic.replicated.StateLimits;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.topic.ReplicatedTopic;
@@ -55,8 +51,6 @@ final class SharedRoomTest {
     private static final String VALUE = "x".repeat(40_000);
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(40);
-    private static final Capabilities OLDER =
-            Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.UPKEEP.number()));
 
     private SimulatedCluster cluster;
     private TotemicClient client;
@@ -108,11 +102,6 @@ final class SharedRoomTest {
                 .toList();
         assertThat(counts).hasSize(1);
         return counts.get(0);
-    }
-
-    private void restartWith(final int node, final Capabilities build) {
-        cluster.leave(node).runFor(A_WHILE.dividedBy(4)).act(new Action.Build(NodeId.of(node), build));
-        cluster.start(node).awaitOneRing().runFor(SOON.multipliedBy(3));
     }
 
     @SimulatedTest(seeds = 1)
@@ -182,22 +171,6 @@ final class SharedRoomTest {
         cluster.await(state(1, MapStore.KIND, "stock").setLimits(StateLimits.ofBytes(0)), A_WHILE);
         cluster.runFor(SOON);
         assertThat(refusalOf(map.put(2, VALUE))).isEmpty();
-    }
-
-    @SimulatedTest(seeds = 1)
-    void shouldStoreNoLimitBesideAnOlderBuild(final SimulatedCluster given) {
-        start(given);
-        cluster.await(client.map("stock", Integer.class, String.class).put(0, VALUE), A_WHILE);
-        cluster.await(state(1, MapStore.KIND, "stock").setLimits(StateLimits.ofBytes(100_000)), A_WHILE);
-
-        restartWith(3, OLDER);
-
-        assertThat(IntStream.rangeClosed(1, 3)
-                        .mapToObj(node ->
-                                state(node, MapStore.KIND, "stock").limits().bytes()))
-                .containsOnly(0L);
-        assertThat(refusalOf(state(1, MapStore.KIND, "stock").setLimits(StateLimits.ofBytes(1))))
-                .contains("REFUSED", "upgrade all nodes");
     }
 
     @SimulatedTest(nodes = 1, seeds = 1)
