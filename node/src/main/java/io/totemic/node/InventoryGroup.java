@@ -7,8 +7,6 @@ package io.totemic.node;
 import io.totemic.ByteGroup;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.map.MapStore;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
@@ -64,7 +62,6 @@ public final class InventoryGroup {
     private final ArrayDeque<InventoryMessage> unanswered = new ArrayDeque<>();
     private final CompletableFuture<ByteGroup> group = new CompletableFuture<>();
     private NodeSet members = NodeSet.EMPTY;
-    private boolean doAllTell;
     private boolean hasJoined;
     private boolean isListing;
     private long asked;
@@ -102,7 +99,7 @@ public final class InventoryGroup {
 
     private CompletableFuture<FileInventory> ask() {
         return node.groups()
-                .thenCompose(groups -> askMembers().result.thenApply(told -> withUntold(told, groups)))
+                .thenCompose(groups -> askMembers().result.thenApply(told -> withOpen(told, groups)))
                 .toCompletableFuture();
     }
 
@@ -128,21 +125,14 @@ public final class InventoryGroup {
         return question;
     }
 
-    /** Of a node with an older build, only the groups that it has joined are known. It stores only maps. */
-    private synchronized FileInventory withUntold(
-            final FileInventory told, final SortedMap<String, List<GroupMember>> groups) {
-        final SortedMap<String, NodeSet> untold = new TreeMap<>();
+    private static FileInventory withOpen(final FileInventory told, final SortedMap<String, List<GroupMember>> groups) {
         final SortedMap<String, NodeSet> open = new TreeMap<>();
         groups.forEach((name, joined) -> {
             if (told.files().containsKey(RecordFiles.nameOf(name))) {
                 open.put(RecordFiles.nameOf(name), nodesOf(joined));
             }
-            final NodeSet older = nodesOf(joined).minus(members);
-            if (!doAllTell && name.startsWith(MapStore.KIND.prefix()) && !older.isEmpty()) {
-                untold.put(name, older);
-            }
         });
-        return new FileInventory(told.files(), open, untold, told.silent());
+        return new FileInventory(told.files(), open, told.untold(), told.silent());
     }
 
     private static NodeSet nodesOf(final List<GroupMember> members) {
@@ -169,7 +159,6 @@ public final class InventoryGroup {
 
     private void onMembers(final MemberEvent.ConfigurationChanged changed) {
         members = nodesOf(changed.members());
-        doAllTell = changed.configuration().capabilities().has(Capability.WHOLE_BACKUPS);
         for (final Question question : questions.values()) {
             if (question.awaited != null) {
                 question.gone = question.gone.plus(question.awaited.minus(members));
