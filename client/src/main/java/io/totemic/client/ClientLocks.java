@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The requests of a client for locks. They move with a lasting session. When a session ends, holders lose their locks,
+ * The requests of a client for locks. They move with the session. When a session ends, holders lose their locks,
  * and those that wait ask again in the next one. Part of the loop, except for the methods that make a request.
  */
 final class ClientLocks extends ThreadLocks {
@@ -122,9 +122,7 @@ final class ClientLocks extends ThreadLocks {
                 lock,
                 LockTable.Reason.NOT_SERVING,
                 attachment.isServing() ? "the node has not answered in time" : attachment.obstacles());
-        if (lock.isAccepted
-                && attachment.session() != null
-                && (attachment.isServing() || attachment.session().isLasting)) {
+        if (lock.isAccepted && attachment.session() != null) {
             lock.cancelTimer = loop.after(START_OF_TABLE, end);
         } else {
             end.run();

@@ -6,13 +6,10 @@ package io.totemic.simulation.histories;
 
 import io.totemic.TotemicNode;
 import io.totemic.lock.DistributedLock;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import io.totemic.simulation.schedule.Scenario;
 import io.totemic.spi.NodeServices;
@@ -30,9 +27,9 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A run that tries to get two leases: the nodes differ in timers and clocks, or in their builds, and are cut off,
- * paused, reconfigured, and restarted in no time. The checker {@code LeaseExclusion} judges the leases. Besides, a lock
- * must not be granted while its last holder, who is slow to stop, still acts.
+ * A run that tries to get two leases: the nodes differ in timers and clocks, and are cut off, paused, reconfigured, and
+ * restarted in no time. The checker {@code LeaseExclusion} judges the leases. Besides, a lock must not be granted while
+ * its last holder, who is slow to stop, still acts.
  */
 @SuppressWarnings("deprecation") // the single lock must keep working
 final class LeaseHistory implements History {
@@ -49,8 +46,6 @@ final class LeaseHistory implements History {
     private static final int FAULTS = 6;
     private static final int WAIT_MAX_MS = 3000;
     private static final Duration LAST = Duration.ofSeconds(90);
-    static final Capabilities WITHOUT_PULSES =
-            Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.PULSES.number()));
 
     private enum Fault {
         CUT_OFF,
@@ -67,7 +62,7 @@ final class LeaseHistory implements History {
 
     private final SimulatedCluster cluster;
     private final SplittableRandom random;
-    private final boolean hasOldBuilds;
+    private final boolean hasDrift;
     private final boolean haveSameTimers;
     private final boolean hasSilence;
     private final int commonTokenMs;
@@ -83,9 +78,8 @@ final class LeaseHistory implements History {
         this.cluster = cluster;
         variation = Variation.plain(cluster.all().size());
         random = cluster.random();
-        hasOldBuilds = random.nextInt(4) == 0;
-        // Builds without promises need equal timers and clocks.
-        haveSameTimers = hasOldBuilds || random.nextInt(3) == 0;
+        hasDrift = random.nextInt(4) > 0;
+        haveSameTimers = !hasDrift || random.nextInt(3) == 0;
         hasSilence = random.nextInt(3) > 0;
         commonTokenMs = any(TOKENS_MS);
     }
@@ -108,11 +102,11 @@ final class LeaseHistory implements History {
     @Override
     public List<String> run() {
         count(
-                hasOldBuilds
-                        ? "runs with old builds"
+                !hasDrift
+                        ? "runs without drift"
                         : haveSameTimers ? "runs with drift" : "runs with drift and differing timers");
         for (final NodeId node : cluster.all()) {
-            cluster.host(node.value()).drift(hasOldBuilds || random.nextBoolean() ? 0 : DRIFT_PER_MILLE);
+            cluster.host(node.value()).drift(!hasDrift || random.nextBoolean() ? 0 : DRIFT_PER_MILLE);
             prepare(node);
         }
         cluster.spawnOnEach("holder", this::holder);
@@ -206,7 +200,6 @@ final class LeaseHistory implements History {
             keys.put(Scenario.SILENCE, any(SILENCES_MS).toString());
         }
         cluster.host(node.value()).edit(new ClusterSettings(cluster.all().size(), keys, false).cluster());
-        cluster.act(new Action.Build(node, hasOldBuilds && random.nextInt(3) == 0 ? WITHOUT_PULSES : Capabilities.OWN));
     }
 
     private Behavior<DistributedLock.Event> holder(final TotemicNode node) {

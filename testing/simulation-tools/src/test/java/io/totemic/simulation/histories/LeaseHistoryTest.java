@@ -8,14 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
-import io.totemic.protocol.NodeId;
 import io.totemic.simulation.ClusterSettings;
 import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +44,7 @@ final class LeaseHistoryTest {
             totem = {"token: 2500", "totemic.silence: 400"})
     void shouldLeaveAHolderItsMarginWhenItMeetsARestartedNodeAgain(final SimulatedCluster cluster) {
         final ServicePerNode<Locks> locks = cluster.openOnEach(node -> Locks.open(node, "it"));
-        cluster.act(new Action.Build(NodeId.of(1), LeaseHistory.WITHOUT_PULSES))
-                .partition(SimulatedCluster.nodes(1, 2))
+        cluster.partition(SimulatedCluster.nodes(1, 2))
                 .start()
                 .awaitRing(A_WHILE, 1, 2)
                 .awaitQuorum(1, A_WHILE)
