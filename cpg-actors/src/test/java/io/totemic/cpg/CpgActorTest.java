@@ -11,6 +11,7 @@ import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.SentBytes;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Dispatch;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -109,7 +110,7 @@ class CpgActorTest {
                 new Cpg.OwnerEnded(listener.getRef()),
                 new Cpg.Leave(member, new CompletableFuture<>()),
                 new ServiceEvent.DeliverySuspended(),
-                new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, BOTH)),
+                new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, BOTH, Level.CURRENT)),
                 synchronised(),
                 new ServiceEvent.VerdictChanged(new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2)),
                 new ServiceEvent.MessagesDelivered(List.of()),
@@ -337,7 +338,7 @@ class CpgActorTest {
         wire();
         joined();
         deliver(OTHER, CpgMessage.join(5, "g"));
-        actor.run(new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, BOTH)));
+        actor.run(new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, BOTH, Level.CURRENT)));
 
         final BarrierCommand.Contribute contribution = (BarrierCommand.Contribute) barrier.receiveMessage();
         assertThat(contribution.service()).isEqualTo(ServiceId.CPG);
@@ -358,7 +359,8 @@ class CpgActorTest {
         assertThat(events).hasSize(2);
         final MemberEvent.ConfigurationChanged ring = (MemberEvent.ConfigurationChanged) events.get(0);
         assertThat(ring.configuration())
-                .isEqualTo(new GroupConfiguration(GroupConfiguration.Kind.REGULAR, RING, BOTH, BOTH, VERDICT));
+                .isEqualTo(new GroupConfiguration(
+                        GroupConfiguration.Kind.REGULAR, RING, BOTH, BOTH, VERDICT, Level.CURRENT));
         assertThat(ring.members()).containsExactly(new GroupMember(SELF, 1));
         assertThat(ring.joined()).isEmpty();
         final MemberEvent.ConfigurationChanged joined = (MemberEvent.ConfigurationChanged) events.get(1);
@@ -471,6 +473,6 @@ class CpgActorTest {
 
     private static ServiceEvent.Synchronised synchronised() {
         return new ServiceEvent.Synchronised(
-                new RegularConfiguration(RING, BOTH, BOTH), BOTH, new TreeMap<>(), VERDICT);
+                new RegularConfiguration(RING, BOTH, BOTH, Level.CURRENT), BOTH, new TreeMap<>(), VERDICT);
     }
 }

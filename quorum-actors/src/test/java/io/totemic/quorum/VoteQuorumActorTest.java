@@ -10,6 +10,7 @@ import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -31,6 +32,8 @@ import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.quorum.lease.PromiseStore;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.quorum.lease.core.LeaseSettings;
+import io.totemic.quorum.lease.core.Seniority;
+import io.totemic.quorum.lease.core.Terms;
 import io.totemic.totem.BarrierCommand;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.RingProbe;
@@ -63,7 +66,7 @@ class VoteQuorumActorTest {
     private static final QuorumExplanation COUNTED_NOTHING =
             QuorumExplanation.uncounted(QuorumExplanation.Rule.NOTHING_COUNTED);
     private static final QuorumVerdict PENDING = new QuorumVerdict(QuorumVerdict.State.PENDING, 0, 0, 0);
-    private static final RegularConfiguration REGULAR = new RegularConfiguration(RING, BOTH, BOTH);
+    private static final RegularConfiguration REGULAR = new RegularConfiguration(RING, BOTH, BOTH, Level.CURRENT);
 
     private final TestInbox<BarrierCommand> barrier = TestInbox.create();
     private final TestInbox<HolderCommand> holder = TestInbox.create();
@@ -208,7 +211,7 @@ class VoteQuorumActorTest {
         actor.run(synchronised());
         assertThat(lease.lease().isHeld()).isTrue();
         actor.run(new ServiceEvent.DeliverySuspended());
-        assertThat(lease.lease().isHeld()).isFalse();
+        assertThat(lease.lease().isHeld()).as("the promises outlast the ring").isTrue();
         actor.run(new ServiceEvent.DeliverySuspended());
 
         assertThat(subscriber.getAllReceived().stream()
@@ -235,7 +238,8 @@ class VoteQuorumActorTest {
                 new TransitionalConfiguration(RING, RING, NodeSet.of(SELF), NodeSet.of(OTHER))));
         assertThat(subscriber.receiveMessage().lease()).isEqualTo(Duration.ofNanos(4));
         assertThat(subscriber.hasMessages()).isFalse();
-        actor.run(new ServiceEvent.ConfigurationChanged(new RegularConfiguration(RING, BOTH, NodeSet.of(OTHER))));
+        actor.run(new ServiceEvent.ConfigurationChanged(
+                new RegularConfiguration(RING, BOTH, NodeSet.of(OTHER), Level.CURRENT)));
 
         assertThat(subscriber.receiveMessage().lease()).isZero();
         assertThat(barrier.hasMessages()).isTrue();
@@ -330,7 +334,8 @@ class VoteQuorumActorTest {
         for (final NodeId node : BOTH) {
             final Effects<QuorumEffect> effects = new Effects<>();
             new RingTally(settings(node, TallyModes.PLAIN), Optional.empty()).onConfiguration(REGULAR, 0, effects);
-            contributions.put(node, ((QuorumEffect.Contribute) effects.asList().get(0)).contribution());
+            final byte[] votes = ((QuorumEffect.Contribute) effects.asList().get(0)).contribution();
+            contributions.put(node, new Terms(0, 10, 22, 0, 0, 0, 0, 0, Seniority.NONE).before(votes));
         }
         return new ServiceEvent.Synchronised(REGULAR, BOTH, contributions, null);
     }

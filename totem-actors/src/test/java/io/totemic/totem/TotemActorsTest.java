@@ -11,8 +11,8 @@ import io.totemic.membership.RingControl;
 import io.totemic.membership.SealRing;
 import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.protocol.Alarm;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.LeaseTerm;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -58,7 +58,7 @@ class TotemActorsTest {
     private static final RingId RING = new RingId(SELF, 4);
     private static final NodeSet ALONE = NodeSet.of(SELF);
     private static final RecoveryPlan PLAN =
-            new RecoveryPlan(RING, ALONE, RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Capabilities.NONE);
+            new RecoveryPlan(RING, ALONE, RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Level.CURRENT);
     private static final TotemSettings SETTINGS = new TotemSettings(
             SELF,
             new TokenTimers(1_000_000_000, 0, 200_000_000, 0, 100_000_000, 200_000_000),
@@ -238,7 +238,8 @@ class TotemActorsTest {
                         new BarrierCommand.SuspendPassed(),
                         new BarrierCommand.DeliverGap(new ServiceEvent.GapReached(RING, 1)),
                         new BarrierCommand.PassFence(new ReadFence(RING, 0, () -> 0), fence -> {}),
-                        new BarrierCommand.DeliverConfiguration(new RegularConfiguration(RING, ALONE, ALONE)),
+                        new BarrierCommand.DeliverConfiguration(
+                                new RegularConfiguration(RING, ALONE, ALONE, Level.CURRENT)),
                         new BarrierCommand.ChangeConsensus(600_000_000L, told.getRef()),
                         new BarrierCommand.Contribute(RING, ServiceId.CPG, new byte[0]),
                         new BarrierCommand.Contribute(RING, ServiceId.VOTEQUORUM, new byte[0])));

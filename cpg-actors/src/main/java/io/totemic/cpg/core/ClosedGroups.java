@@ -4,7 +4,6 @@
  */
 package io.totemic.cpg.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
@@ -252,10 +251,10 @@ public final class ClosedGroups {
         outbox.resume(out);
     }
 
-    /** That a member has caught up is said on any ring: the message that it was behind may still be on its way. */
+    /** A member that is behind before the first ring is announced when that ring is synchronised. */
     private void announceLag(final LocalMember local, final Effects<CpgEffect> out) {
         final boolean isBehind = local.lag != Lag.NONE;
-        if (!isBehind || (configuration != null && configuration.capabilities().has(Capability.PAUSED_GROUPS))) {
+        if (!isBehind || configuration != null) {
             local.isLagAnnounced = isBehind;
             outbox.submit(Guarantee.AGREED, CpgMessage.lag(local.member.number(), local.lag), out);
         }
@@ -355,7 +354,7 @@ public final class ClosedGroups {
                 together,
                 together,
                 verdict().pending(),
-                configuration.capabilities());
+                configuration.level());
         for (final String group : List.copyOf(locals.byGroup().keySet())) {
             announce(
                     new MembershipChange(group, directory.membersOf(group), new TreeMap<>(), new TreeMap<>()),
@@ -379,7 +378,7 @@ public final class ClosedGroups {
                 ring.members(),
                 synchronised.transitionalSet(),
                 synchronised.verdict(),
-                ring.capabilities());
+                ring.level());
         final DirectoryMerge merge =
                 directory.onSynchronised(synchronised.transitionalSet(), synchronised.contributions());
         for (final String group : List.copyOf(locals.byGroup().keySet())) {

@@ -4,8 +4,8 @@
  */
 package io.totemic.cpg.core;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -47,7 +47,6 @@ final class GroupsDriver implements CpgEffect.Handler {
     final TreeMap<Long, SendResult> answers = new TreeMap<>();
     final List<Long> completedWaits = new ArrayList<>();
     final List<String> other = new ArrayList<>();
-    Capabilities capabilities = Capabilities.NONE;
     long nowNs;
     private final Effects<CpgEffect> out = new Effects<>();
     private int seq;
@@ -180,7 +179,7 @@ final class GroupsDriver implements CpgEffect.Handler {
         lists.put(SELF, list);
         groups.onSynchronised(
                 new ServiceEvent.Synchronised(
-                        new RegularConfiguration(ringId, BOTH, BOTH, capabilities),
+                        new RegularConfiguration(ringId, BOTH, BOTH, Level.CURRENT),
                         transitionalSet,
                         lists,
                         new QuorumVerdict(verdict, 2, 2, 2)),
@@ -190,7 +189,8 @@ final class GroupsDriver implements CpgEffect.Handler {
     }
 
     byte[] contribute(final RingId ringId) {
-        final byte[] list = groups.onConfiguration(new RegularConfiguration(ringId, BOTH, BOTH), nowNs, out);
+        final byte[] list =
+                groups.onConfiguration(new RegularConfiguration(ringId, BOTH, BOTH, Level.CURRENT), nowNs, out);
         apply();
         return list;
     }

@@ -9,7 +9,6 @@ import static io.totemic.cpg.core.GroupsDriver.OTHER;
 import static io.totemic.cpg.core.GroupsDriver.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
@@ -75,18 +74,15 @@ final class PausesTest {
     }
 
     @Test
-    void shouldTellOnlyRingsThatUnderstandItAndTellEachAgain() {
+    void shouldTellEachRingAgain() {
         driver.lag(program, Lag.GROUP);
-        assertThat(driver.submitted).isEmpty();
-
-        driver.capabilities = Capabilities.OWN;
         driver.synchronise(new RingId(SELF, 8), BOTH, QuorumVerdict.State.QUORATE);
         driver.synchronise(new RingId(SELF, 12), BOTH, QuorumVerdict.State.QUORATE);
         driver.lag(program, Lag.NONE);
 
         assertThat(driver.submitted)
                 .extracting(bytes -> CpgMessage.decode(bytes).lag())
-                .containsExactly(Lag.GROUP, Lag.GROUP, Lag.NONE);
+                .containsExactly(Lag.GROUP, Lag.GROUP, Lag.GROUP, Lag.NONE);
     }
 
     @Test

@@ -15,16 +15,16 @@ import java.util.stream.Stream;
  *
  * @param record what it has stored, with its identity
  * @param file the roster of its configuration file
- * @param claim null from a build without identities
  */
 record Claimant(NodeId node, RosterRecord record, Roster file, QuorumMessage.Claim claim) {
-    /** Empty for a build without rosters. */
+    /** Empty if a part is missing, as from a member without a quorum provider. */
     static Optional<Claimant> of(final NodeId node, final List<QuorumMessage> contribution) {
-        final Optional<QuorumMessage.Claim> claim = find(QuorumMessage.Claim.class, contribution);
-        final Identity identity = claim.map(QuorumMessage.Claim::identity).orElse(Identity.NONE);
-        return find(RosterRecord.class, contribution)
-                .flatMap(record -> find(QuorumMessage.RosterWanted.class, contribution)
-                        .map(wish -> new Claimant(node, record.of(identity), wish.roster(), claim.orElse(null))));
+        final Optional<RosterRecord> record = find(RosterRecord.class, contribution);
+        final Optional<QuorumMessage.RosterWanted> wish = find(QuorumMessage.RosterWanted.class, contribution);
+        return find(QuorumMessage.Claim.class, contribution)
+                .filter(claim -> record.isPresent() && wish.isPresent())
+                .map(claim -> new Claimant(
+                        node, record.get().of(claim.identity()), wish.get().roster(), claim));
     }
 
     private static <T> Optional<T> find(final Class<T> type, final List<QuorumMessage> messages) {

@@ -5,6 +5,8 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -93,21 +95,13 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
         }
     }
 
-    /** Where a member knows no identities, all records count. */
-    static ClusterChoice ignoringIdentities(final List<Claimant> members, final Identity own) {
-        return new ClusterChoice(
-                RosterRecord.latestOf(members.stream().map(Claimant::record)).of(own), NodeSet.EMPTY, List.of());
-    }
-
     /**
-     * The choice among these members, each of which has made a claim.
+     * The choice among these members.
      *
-     * @param proposal the identity that this ring would give to a new cluster; empty if a member's build always
-     *     continues a stored one
-     * @param doNewcomersYield false beside release 0.6, where added nodes prevail if they have met each other first
+     * @param proposal the identity that this ring would give to a new cluster
+     * @param level that of the ring
      */
-    static ClusterChoice of(
-            final List<Claimant> members, final Optional<Identity> proposal, final boolean doNewcomersYield) {
+    static ClusterChoice of(final List<Claimant> members, final Identity proposal, final Level level) {
         final NodeSet ring = Claimant.nodesOf(members.stream());
         final boolean isWhole =
                 members.stream().allMatch(member -> member.file().nodes().isSubsetOf(ring));
@@ -119,6 +113,9 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
             parties.removeIf(
                     party -> !party.isRunning() && !party.latest().agreed().isMajority(ring));
         }
+        // Beside release 0.6, added nodes prevail if they have met each other first.
+        @MixedWith(Level.V0_6)
+        final boolean doNewcomersYield = level.awaitsAllFounders();
         if (doNewcomersYield) {
             final List<Party> all = List.copyOf(parties);
             parties.removeIf(party -> all.stream().anyMatch(older -> party.isAddedTo(older, ring)));
@@ -141,8 +138,7 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
         }
         final Party party = prevailing.get();
         final Identity stored = identityOf(party, parties);
-        final Identity identity =
-                proposal.filter(any -> isLeftOver(stored, party, members)).orElse(stored);
+        final Identity identity = isLeftOver(stored, party, members) ? proposal : stored;
         return choosing(party.latest().of(identity), party.nodes(), members);
     }
 

@@ -84,8 +84,6 @@ final class Consensus {
             final VoteTally own = tallies.get(sender);
             if (own != null && message instanceof QuorumMessage.WindowExpired expired) {
                 own.onWindowExpired(expired.window());
-            } else if (own != null && message instanceof QuorumMessage.ModesChanged change) {
-                own.onModesChanged(change);
             } else if (own != null && message instanceof QuorumMessage.DeviceReport report) {
                 tallies.values().forEach(tally -> tally.countDeviceWith(report.votes()));
                 final NodeInfo info = own.nodeInfo().withDevice(report.flags());

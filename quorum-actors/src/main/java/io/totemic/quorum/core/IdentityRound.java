@@ -5,6 +5,8 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.util.HashSet;
@@ -20,9 +22,13 @@ final class IdentityRound {
     private final long ringSeq;
     private final List<Claimant> members;
     private final Set<NodeId> identified = new HashSet<>();
-    private boolean waitsForAll;
 
-    /** {@code waitsForAll} is false beside release 0.6, which gives an identity to the first quorate ring. */
+    /** False beside release 0.6, which gives an identity to the first quorate ring. */
+    @MixedWith(Level.V0_6)
+    private final boolean waitsForAll;
+
+    private boolean isVouchedFor;
+
     IdentityRound(final long ringSeq, final List<Claimant> members, final boolean waitsForAll) {
         this.ringSeq = ringSeq;
         this.members = members;
@@ -31,12 +37,16 @@ final class IdentityRound {
 
     /** An operator has said that no absent node runs a cluster of its own. */
     void onVouchedFor() {
-        waitsForAll = false;
+        isVouchedFor = true;
     }
 
     /** The nodes that this ring must meet before it gives the cluster an identity; empty if it has one. */
     NodeSet awaited(final RosterRecord latest, final NodeSet ring) {
-        return !waitsForAll || latest.cluster().isKnown() || remembered().isPresent() || isComplete(latest, ring)
+        return !waitsForAll
+                        || isVouchedFor
+                        || latest.cluster().isKnown()
+                        || remembered().isPresent()
+                        || isComplete(latest, ring)
                 ? NodeSet.EMPTY
                 : latest.agreed().nodes().minus(ring);
     }

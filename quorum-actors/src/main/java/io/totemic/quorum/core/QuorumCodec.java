@@ -21,7 +21,7 @@ import java.util.TreeMap;
  *
  * <p>Corosync's functions: 0 nodeinfo (node u32 at 16, 0 for the device; votes u32, expected votes u32, flags u32), 1
  * reconfigure (node u32 at 16, value u32, parameter u8; padding, in which we write a ticket u32 at 28). Functions of
- * our own: 64 state of a vote count, 65 window expired, 66 modes changed, 67 what a node knows of the roster, 68 the
+ * our own: 64 state of a vote count, 65 window expired, 66 not used, 67 what a node knows of the roster, 68 the
  * roster that it wants, 69 its promise to follow a roster, 70 its claim to a cluster, 71 that it has stored an
  * identity, 72 the state of its quorum device.
  */
@@ -36,7 +36,6 @@ final class QuorumCodec {
     private static final int RECONFIGURE = VOTEQUORUM + 1;
     private static final int TALLY_STATE = VOTEQUORUM + 64;
     private static final int WINDOW_EXPIRED = VOTEQUORUM + 65;
-    private static final int MODES_CHANGED = VOTEQUORUM + 66;
 
     private static final int ROSTER_RECORD = VOTEQUORUM + 67;
     private static final int ROSTER_WANTED = VOTEQUORUM + 68;
@@ -84,10 +83,6 @@ final class QuorumCodec {
         }
         if (message instanceof QuorumMessage.WindowExpired expired) {
             return simple(WINDOW_EXPIRED, expired.window(), 0);
-        }
-        if (message instanceof QuorumMessage.ModesChanged change) {
-            return simple(
-                    MODES_CHANGED, (change.isTwoNode() ? TWO_NODE : 0) | (change.isWaitForAll() ? WAIT_FOR_ALL : 0), 0);
         }
         if (message instanceof RosterRecord known) {
             final byte[] whole = new byte[HEADER_BYTES + RosterCodec.sizeOf(known)];
@@ -213,7 +208,6 @@ final class QuorumCodec {
             case NODE_INFO,
                     RECONFIGURE,
                     WINDOW_EXPIRED,
-                    MODES_CHANGED,
                     TALLY_STATE,
                     ROSTER_RECORD,
                     ROSTER_WANTED,
@@ -244,7 +238,6 @@ final class QuorumCodec {
                         case NODE_INFO -> nodeInfo(sender, bytes);
                         case RECONFIGURE -> reconfigure(bytes);
                         case WINDOW_EXPIRED -> windowExpired(bytes);
-                        case MODES_CHANGED -> modesChanged(bytes);
                         case TALLY_STATE -> tallyState(sender, bytes);
                         case ROSTER_RECORD -> RosterCodec.getRecord(bytes, rosters);
                         case ROSTER_WANTED -> rosterWanted(rosters.get(bytes));
@@ -297,12 +290,6 @@ final class QuorumCodec {
         final int window = bytes.getInt();
         bytes.getInt();
         return new QuorumMessage.WindowExpired(window);
-    }
-
-    private static QuorumMessage.ModesChanged modesChanged(final ByteBuffer bytes) {
-        final int bits = bytes.getInt();
-        bytes.getInt();
-        return new QuorumMessage.ModesChanged((bits & TWO_NODE) != 0, (bits & WAIT_FOR_ALL) != 0);
     }
 
     private static QuorumMessage.RosterWanted rosterWanted(final Roster roster) {

@@ -14,7 +14,6 @@ public sealed interface QuorumMessage
         permits NodeInfo,
                 QuorumMessage.Reconfigure,
                 QuorumMessage.WindowExpired,
-                QuorumMessage.ModesChanged,
                 QuorumMessage.RosterWanted,
                 QuorumMessage.RosterPledged,
                 QuorumMessage.PledgesOverdue,
@@ -57,9 +56,6 @@ public sealed interface QuorumMessage
 
     /** The last_man_standing window with number {@code window} of the sender has expired. */
     record WindowExpired(int window) implements QuorumMessage {}
-
-    /** A build without rosters has reloaded its configuration. */
-    record ModesChanged(boolean isTwoNode, boolean isWaitForAll) implements QuorumMessage {}
 
     /** The roster of the sender's configuration file. */
     record RosterWanted(Roster roster) implements QuorumMessage {}

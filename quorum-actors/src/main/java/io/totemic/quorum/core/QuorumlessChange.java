@@ -4,8 +4,6 @@
  */
 package io.totemic.quorum.core;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.TieBreaker;
 
@@ -18,23 +16,20 @@ import io.totemic.protocol.TieBreaker;
  * @param count the vote counts of the members by the agreed roster
  * @param informed the members that have stored that roster, or have been quorate since their start
  * @param hasData whether any member has replicated state
- * @param capabilities those of the ring
  */
-record QuorumlessChange(Roster agreed, Consensus count, NodeSet informed, boolean hasData, Capabilities capabilities) {
+record QuorumlessChange(Roster agreed, Consensus count, NodeSet informed, boolean hasData) {
 
     /** Whether a ring of these members may change to this roster. */
     boolean allows(final Roster roster, final NodeSet ring) {
         final boolean isWhole = roster.nodes().equals(ring);
-        if (capabilities.has(Capability.REPLACED_NODES)
-                && !roster.equals(agreed)
+        if (!roster.equals(agreed)
                 && (onlyWaitsForAll() || (isWhole && (isSurvivorOfTwoNode(roster) || isDecidingHalf())))) {
             return true;
         }
-        final boolean hasDevices = capabilities.has(Capability.QUORUM_DEVICES);
-        if (hasDevices && agreed.expectsDevice()) {
+        if (agreed.expectsDevice()) {
             return !roster.equals(agreed) && agreed.isMajority(informed);
         }
-        if (hasDevices && count.deviceVotes() > 0) {
+        if (count.deviceVotes() > 0) {
             return !roster.equals(agreed) && agreed.nodes().isSubsetOf(informed);
         }
         return isWhole && agreed.modes().equals(TallyModes.PLAIN) && agreed.isHalfWithLowest(informed);

@@ -5,8 +5,6 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -44,7 +42,7 @@ public final class RingTally {
     private final RosterAgreement rosters;
     private VoteTally own;
     private final QuorumDevice device = new QuorumDevice();
-    /** Null unless the members of this ring count the votes of devices. */
+    /** Null before the first ring, and without a quorum provider. */
     private DeviceReports deviceReports;
 
     /** The votes of the device before a reload lowered them, until a ring has delivered that news; otherwise 0. */
@@ -56,7 +54,6 @@ public final class RingTally {
     private boolean isCounting;
     private NodeSet members = NodeSet.EMPTY;
     private RingId ringId;
-    private Capabilities capabilities = Capabilities.NONE;
     private boolean isSynchronised;
     private boolean isSuspended = true;
     private boolean isContributionDue;
@@ -110,20 +107,13 @@ public final class RingTally {
         isSynchronised = false;
         isSuspended = false;
         isContributionDue = true;
-        capabilities = configuration.capabilities();
-        if (!capabilities.has(Capability.REPLACED_NODES)) {
-            // A member could not repeat this count.
-            own.endDeviceLimit();
-        }
         own.beginSync(members);
-        rosters.onNextRing(trackedVotes);
+        rosters.onNextRing(configuration.level(), trackedVotes);
         if (own.isWindowOpen() && own.window() != openWindow) {
             openWindow = own.window();
             windowDeadlineNs = nowNs + settings.windowNs();
         }
-        deviceReports = settings.hasProvider() && capabilities.has(Capability.QUORUM_DEVICES)
-                ? new DeviceReports(self, ringId.seq())
-                : null;
+        deviceReports = settings.hasProvider() ? new DeviceReports(self, ringId.seq()) : null;
         device.beginSync(needsDevice(), nowNs);
         contributeWhenReady(out);
     }
@@ -143,16 +133,14 @@ public final class RingTally {
         final List<QuorumMessage> messages = new ArrayList<>();
         if (settings.hasProvider()) {
             messages.addAll(List.of(own.state(), nodeInfo(), own.deviceInfo()));
-            messages.addAll(rosters.contribution(capabilities));
-        }
-        if (deviceReports != null) {
+            messages.addAll(rosters.contribution());
             messages.addAll(deviceReports.contribution(device, deviceVotesBeforeReload));
         }
         out.add(new QuorumEffect.Contribute(ringId, QuorumCodec.encode(messages)));
     }
 
     private NodeInfo nodeInfo() {
-        return own.nodeInfo().withDevice(deviceReports == null ? 0 : device.flags());
+        return own.nodeInfo().withDevice(device.flags());
     }
 
     /** The synchronisation is complete: the contributions of all members have arrived. */
@@ -173,9 +161,7 @@ public final class RingTally {
             rosters.synchronise(ringId.seq(), tallies, said, out);
             isCounting = true;
             followRoster();
-            if (deviceReports != null) {
-                said.forEach(deviceReports::onContribution);
-            }
+            said.forEach(deviceReports::onContribution);
             reportDevice(out);
         }
         track(out);
@@ -329,9 +315,6 @@ public final class RingTally {
             rosters.want(changed.roster());
             submit(new QuorumMessage.RosterWanted(changed.roster()), out);
             reportDevice(out);
-            if (deviceReports == null && device.votes() != deviceVotesBefore) {
-                submit(new NodeInfo(null, device.votes(), changed.expectedVotes(), 0), out);
-            }
         }
         return Optional.empty();
     }
@@ -462,7 +445,7 @@ public final class RingTally {
 
     private void onDeviceReport(
             final NodeId sender, final QuorumMessage.DeviceReport report, final Effects<QuorumEffect> out) {
-        if (deviceReports != null && deviceReports.onDelivered(sender, report)) {
+        if (deviceReports.onDelivered(sender, report)) {
             if (sender.equals(self) && report.votes() == device.votes()) {
                 deviceVotesBeforeReload = 0;
             }
@@ -529,10 +512,7 @@ public final class RingTally {
             submit(new QuorumMessage.WindowExpired(openWindow), out);
         }
         if (nowNs >= pledgesDeadlineNs()) {
-            rosters.pledges()
-                    .onTime(nowNs, storagePatienceNs)
-                    .filter(overdue -> capabilities.has(Capability.OVERDUE_PLEDGES))
-                    .ifPresent(overdue -> submit(overdue, out));
+            rosters.pledges().onTime(nowNs, storagePatienceNs).ifPresent(overdue -> submit(overdue, out));
             publishChange(out);
         }
         if (device.expire(nowNs)) {
@@ -605,9 +585,6 @@ public final class RingTally {
 
     private List<String> notices() {
         final List<String> notices = new ArrayList<>(rosters.notices());
-        if (isSynchronised && deviceReports == null && device.votes() > 0) {
-            notices.add("The quorum device has no vote until all members run a build that counts it");
-        }
         if (hasForgettableVotes()) {
             notices.add(RosterNotices.VOTES_BY_HAND);
         }

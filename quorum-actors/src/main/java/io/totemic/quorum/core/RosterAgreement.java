@@ -5,9 +5,9 @@
 package io.totemic.quorum.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -52,15 +52,20 @@ final class RosterAgreement {
     private boolean isDamaged;
 
     private long ringSeq;
+    /** Whether all members take part. One without a quorum provider, or with a damaged contribution, does not. */
     private boolean isPossible;
+
     private boolean isUniform;
-    private Capabilities capabilities = Capabilities.NONE;
+
+    @MixedWith(Level.V0_6)
+    private Level level = Level.CURRENT;
+
     private List<Claimant> members = List.of();
     private ClusterChoice choice;
     private RosterRecord latest;
     /** Whether this node counts by a record that it takes over only if the ring becomes quorate. */
     private boolean isGuest;
-    /** Null unless all members know identities. */
+    /** Null unless all members take part. */
     private Vetoes vetoes;
 
     private final TreeMap<NodeId, Roster> wantedBy = new TreeMap<>();
@@ -85,25 +90,24 @@ final class RosterAgreement {
         isDamaged = memory.isDamaged();
     }
 
-    /** What this node contributes to the synchronisation of a ring with these capabilities. */
-    List<QuorumMessage> contribution(final Capabilities ofRing) {
-        capabilities = ofRing;
-        final List<QuorumMessage> messages = new ArrayList<>(List.of(record, new QuorumMessage.RosterWanted(wanted)));
-        if (capabilities.has(Capability.CLUSTER_IDENTITY)) {
-            messages.add(new QuorumMessage.Claim(
-                    record.identity(),
-                    memory.randomBits(),
-                    memory.lost().number(),
-                    memory.hasReplicatedData().getAsBoolean(),
-                    isConfirmed,
-                    wasConfirmed,
-                    isDamaged));
-        }
-        return messages;
+    /** What this node contributes to the synchronisation of a ring. */
+    List<QuorumMessage> contribution() {
+        return List.of(
+                record,
+                new QuorumMessage.RosterWanted(wanted),
+                new QuorumMessage.Claim(
+                        record.identity(),
+                        memory.randomBits(),
+                        memory.lost().number(),
+                        memory.hasReplicatedData().getAsBoolean(),
+                        isConfirmed,
+                        wasConfirmed,
+                        isDamaged));
     }
 
     /** The next ring begins: a guest counts by its own record again, and by the expected votes that it has stored. */
-    void onNextRing(final int trackedVotes) {
+    void onNextRing(final Level ofRing, final int trackedVotes) {
+        level = ofRing;
         pledges = Pledges.NONE;
         if (isGuest) {
             isGuest = false;
@@ -130,33 +134,22 @@ final class RosterAgreement {
         members = contributions.entrySet().stream()
                 .flatMap(said -> Claimant.of(said.getKey(), said.getValue()).stream())
                 .toList();
-        identities = new IdentityRound(ringSeq, members, capabilities.has(Capability.RELEASE_0_7));
+        identities = new IdentityRound(ringSeq, members, level.awaitsAllFounders());
         wantedBy.clear();
         members.forEach(member -> wantedBy.put(member.node(), member.file()));
-        // Builds without this agreement contribute nothing to it.
         isPossible = members.size() == contributions.size() && tallies.keySet().containsAll(contributions.keySet());
-        final boolean hasClaims = isPossible && members.stream().allMatch(member -> member.claim() != null);
-        if (hasClaims) {
-            choice = ClusterChoice.of(
-                    members,
-                    capabilities.has(Capability.OWN_HISTORY)
-                            ? Optional.of(new Identity(identities.drawnCluster(), ringSeq, false, false))
-                            : Optional.empty(),
-                    capabilities.has(Capability.RELEASE_0_7));
-        } else {
-            choice = isPossible
-                    ? ClusterChoice.ignoringIdentities(members, record.identity())
-                    : new ClusterChoice(record, NodeSet.EMPTY, List.of());
-        }
+        choice = isPossible
+                ? ClusterChoice.of(members, new Identity(identities.drawnCluster(), ringSeq, false, false), level)
+                : new ClusterChoice(record, NodeSet.EMPTY, List.of());
         latest = choice.latest();
         isUniform = members.stream().allMatch(member -> latest.agreed().equals(countedBy(member)));
         final Set<NodeId> outdated = isPossible ? recountOutdated(tallies) : Set.of();
         current = new Consensus(tallies);
         current.synchronise(contributions, outdated);
-        vetoes = hasClaims ? new Vetoes(members, wantedBy, choice, current) : null;
+        vetoes = isPossible ? new Vetoes(members, wantedBy, choice, current) : null;
         change = isPossible ? latest.pledge().orElse(null) : null;
         next = change == null ? null : current.following(change.roster());
-        isGuest = hasClaims
+        isGuest = isPossible
                 && (isDamaged
                         || choice.isContested()
                         || choice.strangers().contains(self)
@@ -182,8 +175,7 @@ final class RosterAgreement {
         for (final Claimant member : members) {
             final VoteTally tally = tallies.get(member.node());
             final boolean isStranger = choice.strangers().contains(member.node());
-            if (capabilities.has(Capability.JOINT_GUARANTEES)
-                    && (isStranger || (member.isNew() && latest.number() > 0))) {
+            if (isStranger || (member.isNew() && latest.number() > 0)) {
                 tally.forgetTieBreakers();
             }
             if (isStranger) {
@@ -244,7 +236,7 @@ final class RosterAgreement {
 
     /** The nodes that a cluster without an identity must meet before a ring of it is primary. */
     NodeSet awaited() {
-        return vetoes == null || choice.isContested() ? NodeSet.EMPTY : identities.awaited(latest, ring());
+        return !isPossible || choice.isContested() ? NodeSet.EMPTY : identities.awaited(latest, ring());
     }
 
     /**
@@ -254,8 +246,7 @@ final class RosterAgreement {
     boolean givesUpAbsentNodes(final QuorumMessage.Reconfigure request) {
         return request.parameter() == QuorumMessage.Parameter.EXPECTED_VOTES
                 && request.value() > 0
-                && vetoes != null
-                && capabilities.has(Capability.REPLACED_NODES)
+                && isPossible
                 && (dependsOnDevice()
                         || current.isDeviceLimited()
                         || vetoes.counts().stream().anyMatch(Consensus::isDeviceLimited))
@@ -287,17 +278,12 @@ final class RosterAgreement {
 
     /** What to add to the refusal of expected votes: the command that the operator may have meant, or nothing. */
     String adviceOnExpectedVotes() {
-        if (!dependsOnDevice()) {
-            return "";
-        }
-        return capabilities.has(Capability.REPLACED_NODES)
-                ? ". " + RosterNotices.force(explanation())
-                : ". " + RosterNotices.EARLIER_BUILD;
+        return isPossible && dependsOnDevice() ? ". " + RosterNotices.force(explanation()) : "";
     }
 
     private List<Consensus> countsFor(final QuorumMessage message) {
         final List<Consensus> counts = new ArrayList<>(next == null ? List.of(current) : List.of(current, next));
-        if (vetoes != null) {
+        if (isPossible) {
             counts.addAll(vetoes.counts());
             if (message instanceof QuorumMessage.Reconfigure request
                     && request.parameter() == QuorumMessage.Parameter.EXPECTED_VOTES
@@ -311,7 +297,7 @@ final class RosterAgreement {
     }
 
     private void recountFiles() {
-        if (vetoes != null) {
+        if (isPossible) {
             vetoes.recount(latest, current);
         }
     }
@@ -328,9 +314,7 @@ final class RosterAgreement {
             RareBranch.PLEDGE_MADE_UP_LATE.reach();
             awaited.add(new QuorumMessage.RosterPledged(stored.number(), ringSeq));
         }
-        if (vetoes != null
-                && !stored.identity().isSettled()
-                && stored.identity().ringSeq() == ringSeq) {
+        if (isPossible && !stored.identity().isSettled() && stored.identity().ringSeq() == ringSeq) {
             awaited.add(new QuorumMessage.IdentityStored(ringSeq));
         }
         return awaited;
@@ -357,7 +341,7 @@ final class RosterAgreement {
         }
         if (latest.number() == 0 && change == null && isUniform) {
             // Nothing changes for anybody, but from now on this is known to be the roster of the cluster.
-            latest = vetoes == null ? latest.followedBy(latest.agreed()) : identities.firstRecord(latest, ring());
+            latest = identities.firstRecord(latest, ring());
             keep(latest, out);
         }
         if (owesQuorumToDevice()) {
@@ -412,10 +396,7 @@ final class RosterAgreement {
     }
 
     private Consensus countBy(final Roster roster) {
-        return Optional.ofNullable(vetoes)
-                .flatMap(known -> known.countBy(roster))
-                .map(Consensus::copy)
-                .orElseGet(() -> current.following(roster));
+        return vetoes.countBy(roster).map(Consensus::copy).orElseGet(() -> current.following(roster));
     }
 
     private boolean mayChangeWithoutQuorum(final Roster roster) {
@@ -424,14 +405,14 @@ final class RosterAgreement {
 
     /** The same if the ring had these members, of which the additional ones are new. */
     private boolean mayChangeWithoutQuorum(final Roster roster, final NodeSet ring) {
-        if (vetoes == null || vetoes.isAnyDamaged() || roster == null || latest.number() == 0) {
+        if (!isPossible || vetoes.isAnyDamaged() || roster == null || latest.number() == 0) {
             return false;
         }
         final NodeSet informed = Claimant.nodesOf(members.stream()
                 .filter(member -> member.claim().isConfirmed() || latest.hasSameRoster(member.record())));
         final boolean hasData =
                 members.stream().anyMatch(member -> member.claim().hasData());
-        return new QuorumlessChange(latest.agreed(), current, informed, hasData, capabilities).allows(roster, ring);
+        return new QuorumlessChange(latest.agreed(), current, informed, hasData).allows(roster, ring);
     }
 
     /** Whether the roster is agreed, and no change of it is open. */
@@ -449,15 +430,13 @@ final class RosterAgreement {
         isConfirmed |= latest.agreed().hasMostOfItsNodes(ring())
                 && wanted.hasMostOfItsNodes(ring())
                 && wanted.equals(wantedBy.get(self))
-                && (vetoes == null || !vetoes.objecting().contains(self));
+                && !vetoes.objecting().contains(self);
         wasConfirmed |= isConfirmed;
-        if (vetoes != null) {
-            vetoes.onQuorate();
-            final Identity identity = identities.nextIdentity(latest, ring());
-            if (!identity.equals(latest.identity())) {
-                latest = latest.of(identity);
-                keep(record.of(identity), out);
-            }
+        vetoes.onQuorate();
+        final Identity identity = identities.nextIdentity(latest, ring());
+        if (!identity.equals(latest.identity())) {
+            latest = latest.of(identity);
+            keep(record.of(identity), out);
         }
     }
 
@@ -490,13 +469,13 @@ final class RosterAgreement {
         }
 
         if (!isPossible) {
-            return Optional.of("a member runs a build that cannot change nodes and votes while it runs");
+            return Optional.of("a member counts no votes: set quorum.provider on all nodes, and restart that member");
         }
         if (choice.isContested()) {
             return Optional.of(RosterNotices.contest(members));
         }
-        if (!(vetoes == null ? deciding() : current).isQuorate() && !mayChangeWithoutQuorum(roster)) {
-            if (vetoes != null && wanted.isExtendedBy(roster)) {
+        if (!current.isQuorate() && !mayChangeWithoutQuorum(roster)) {
+            if (wanted.isExtendedBy(roster)) {
                 // The members may need the added nodes for quorum, and cannot hear them by their old files. Until they
                 // are quorate only the files change, as after a restart.
                 return roster.couldBeQuorate(roster.nodes().minus(wanted.nodes()))
@@ -508,16 +487,8 @@ final class RosterAgreement {
         if (owesQuorumToDevice()) {
             return Optional.of(RosterNotices.onlyByDevice(current.explanation()) + ", and reload again");
         }
-        if (vetoes != null) {
-            // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
-            return Optional.empty();
-        }
-        final Consensus supposed = current.following(roster);
-        final QuorumExplanation then = supposed.explanation();
-        return supposed.isQuorate()
-                ? Optional.empty()
-                : Optional.of("the nodes would lose quorum, as " + then.totalVotes() + " of then "
-                        + then.expectedVotes() + " votes are present");
+        // If the files give no quorum, there is none until more nodes have started, and the roster changes then.
+        return Optional.empty();
     }
 
     /** The quorum decision. During a change, that by the new roster, unless the ring is not quorate by the old one. */
@@ -540,7 +511,7 @@ final class RosterAgreement {
     }
 
     private Optional<Vetoes.Veto> veto() {
-        return vetoes == null || !current.isQuorate() ? Optional.empty() : vetoes.against(current);
+        return !isPossible || !current.isQuorate() ? Optional.empty() : vetoes.against(current);
     }
 
     /** The cluster that this ring is a part of, with the votes that operators have set by hand. */
@@ -619,7 +590,7 @@ final class RosterAgreement {
         return latest.agreed();
     }
 
-    /** Whether the members can agree on rosters, and have done so at least once. */
+    /** Whether a roster has been agreed at least once. */
     boolean isAgreed() {
         return latest.number() > 0;
     }

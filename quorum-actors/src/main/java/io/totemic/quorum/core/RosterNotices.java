@@ -12,9 +12,6 @@ import java.util.stream.Collectors;
 
 /** Tells an operator why votes are not counted as the node's file says, and the command that goes on. */
 final class RosterNotices {
-    static final String EARLIER_BUILD =
-            "To give up absent nodes while a quorum device is counted, first upgrade all members";
-
     static final String VOTES_BY_HAND =
             "Votes were set by hand. A node that restarts forgets them, so two parts of a split cluster could have"
                     + " quorum, and locks still need a majority by the nodelist. Set quorum_votes in all files, and"

@@ -4,8 +4,8 @@
  */
 package io.totemic.quorum.core;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
@@ -132,7 +132,7 @@ public final class StartRehearsal {
     }
 
     private void synchronise() {
-        final RegularConfiguration configuration = new RegularConfiguration(ring, members, members, Capabilities.OWN);
+        final RegularConfiguration configuration = new RegularConfiguration(ring, members, members, Level.CURRENT);
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         for (final NodeId member : members) {
             (member.equals(file.self()) ? own : started(member)).onConfiguration(configuration, 0, effects);

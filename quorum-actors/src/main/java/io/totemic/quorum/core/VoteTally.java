@@ -248,11 +248,6 @@ public final class VoteTally {
         return isDeviceLimited ? expectedVotesBarrier : 0;
     }
 
-    /** The device counts with all its votes again, from the next decision on. */
-    void endDeviceLimit() {
-        isDeviceLimited = false;
-    }
-
     boolean isDeviceLimited() {
         return isDeviceLimited;
     }
@@ -313,15 +308,6 @@ public final class VoteTally {
     /** These nodes have no votes from now on; used for hypothetical counts. */
     void discount(final NodeSet voteless) {
         nodes.replaceAll((node, entry) -> voteless.contains(node) ? entry.withVotes(0) : entry);
-        recalculate(false, false);
-    }
-
-    /** The node has reloaded its configuration. */
-    void onModesChanged(final QuorumMessage.ModesChanged change) {
-        modes = modes.with(change.isTwoNode(), change.isWaitForAll());
-        if (!change.isWaitForAll()) {
-            waitForAll(false);
-        }
         recalculate(false, false);
     }
 

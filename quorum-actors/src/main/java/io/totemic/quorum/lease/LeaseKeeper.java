@@ -5,7 +5,6 @@
 package io.totemic.quorum.lease;
 
 import io.totemic.membership.MembershipActor;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.MemberStart;
@@ -132,9 +131,7 @@ public final class LeaseKeeper {
     /** A ring is installed. Returns whether holders of locks may continue on it. */
     public boolean onInstalled(final RegularConfiguration ring) {
         final boolean mayContinue = lease.onInstalled(ring, time.nowNs());
-        if (ring.capabilities().has(Capability.PULSES)) {
-            detector.onInstalled(ring, time.nowNs());
-        }
+        detector.onInstalled(ring, time.nowNs());
         log.ringInstalled();
         publishMembers(ring.members());
         publish();

@@ -61,8 +61,7 @@ final class LeaseLog {
                 QUORUM.atLevel(NodeLoggers.routine())
                         .log("Nodes are excluded after {} ms of silence", millis(silenceNs));
             } else {
-                QUORUM.warn("totemic.silence is not in force: a member has not set it, has shorter timeouts, or"
-                        + " runs a build without it");
+                QUORUM.warn("totemic.silence is not in force: a member has not set it, or has shorter timeouts");
             }
         }
     }

@@ -7,9 +7,10 @@ package io.totemic.quorum.core;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,14 +25,15 @@ class ClusterChoiceTest {
     @ParameterizedTest
     @MethodSource("cases")
     void shouldChooseAsTheTableSays(final RingTable ring) {
-        final String choice = describe(ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL), true));
-        final String besideOlderBuild = describe(ClusterChoice.of(ring.members(), Optional.empty(), false));
+        final String choice = describe(ClusterChoice.of(ring.members(), RingTable.PROPOSAL, Level.CURRENT));
+        @MixedWith(Level.V0_6)
+        final String besideOlderBuild = describe(ClusterChoice.of(ring.members(), RingTable.PROPOSAL, Level.V0_6));
 
         assertThat(ring.steps())
                 .isEqualTo(
                         choice.equals(besideOlderBuild)
                                 ? List.of("=> " + choice)
-                                : List.of("=> " + choice, "older build => " + besideOlderBuild));
+                                : List.of("=> " + choice, "0.6 => " + besideOlderBuild));
     }
 
     private static String describe(final ClusterChoice choice) {

@@ -4,9 +4,8 @@
  */
 package io.totemic.quorum.core;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;
@@ -100,7 +99,6 @@ final class IdealCluster {
     private final Deque<Runnable> stored = new ArrayDeque<>();
     private final Deque<SaidMessage> said = new ArrayDeque<>();
     private final TreeMap<NodeId, Runnable> hung = new TreeMap<>();
-    private Capabilities capabilities = Capabilities.NONE.plus(Capability.QUORUM_DEVICES.number());
     private List<NodeSet> parts;
     private long ringSeq;
     private long nowNs;
@@ -124,16 +122,6 @@ final class IdealCluster {
             up.put(node, new Node(this, settings.get(node).tracking(tracked.getOrDefault(node, 0))));
         }
         configure();
-    }
-
-    /** Later rings have this capability too. */
-    void add(final Capability capability) {
-        capabilities = capabilities.plus(capability.number());
-    }
-
-    /** Later rings lack this capability. */
-    void remove(final Capability capability) {
-        capabilities = capabilities.minus(Capabilities.NONE.plus(capability.number()));
     }
 
     /** The disk of a node stores no roster from now on. */
@@ -318,7 +306,7 @@ final class IdealCluster {
             node.contribution = null;
             node.tally.onSuspended(node.effects);
             node.tally.onConfiguration(
-                    new RegularConfiguration(ringId, members, members.minus(node.configuration), capabilities),
+                    new RegularConfiguration(ringId, members, members.minus(node.configuration), Level.CURRENT),
                     nowNs,
                     node.effects);
             node.configuration = members;

@@ -9,7 +9,6 @@ import static io.totemic.quorum.core.Clusters.range;
 import static io.totemic.quorum.core.Clusters.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
@@ -26,9 +25,8 @@ final class PledgesTest {
     }
 
     /** Five nodes of which four run, and then remove the fifth, while the disk of node 4 hangs. */
-    private static IdealCluster shrinking(final Capability capability) {
+    private static IdealCluster shrinking() {
         final IdealCluster cluster = Clusters.of(5, TallyModes.PLAIN);
-        cluster.add(capability);
         cluster.start(range(1, 4));
         cluster.hangDisk(node(4));
         for (int node = 1; node <= 4; node++) {
@@ -39,7 +37,7 @@ final class PledgesTest {
 
     @Test
     void shouldAgreeWithoutTheNodeAtTheDeadlineAndNameItUntilItHasStoredTheChange() {
-        final IdealCluster cluster = shrinking(Capability.OVERDUE_PLEDGES);
+        final IdealCluster cluster = shrinking();
         cluster.advance(IdealCluster.STORAGE_PATIENCE_NS - 1);
         assertThat(cluster.status(node(1)).roster().number()).isEqualTo(1);
         assertThat(cluster.status(node(1)).sickNodes()).isEmpty();
@@ -56,19 +54,8 @@ final class PledgesTest {
     }
 
     @Test
-    void shouldOnlyNameTheNodeOnARingWithAnOlderBuild() {
-        final IdealCluster cluster = shrinking(Capability.ROSTERS);
-
-        cluster.advance(IdealCluster.STORAGE_PATIENCE_NS);
-
-        assertThat(cluster.status(node(1)).roster().number()).isEqualTo(1);
-        assertThat(cluster.status(node(1)).sickNodes()).containsExactly(sick(4));
-    }
-
-    @Test
     void shouldWaitForANodeWhosePromiseIsNeededAndThenFailOver() {
         final IdealCluster cluster = Clusters.of(3, TallyModes.PLAIN);
-        cluster.add(Capability.OVERDUE_PLEDGES);
         cluster.start(range(1, 2));
         cluster.hangDisk(node(2));
         cluster.reload(settings(1, TWO_NODE, 1, 1));

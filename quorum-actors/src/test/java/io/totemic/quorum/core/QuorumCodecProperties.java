@@ -41,8 +41,6 @@ class QuorumCodecProperties {
                 votes.flatMap(value -> any.map(ticket ->
                         new QuorumMessage.Reconfigure(QuorumMessage.Parameter.NODE_VOTES, node(9), value, ticket))),
                 any.map(QuorumMessage.WindowExpired::new),
-                Arbitraries.of(
-                        new QuorumMessage.ModesChanged(true, false), new QuorumMessage.ModesChanged(false, true)),
                 votes.map(own -> new QuorumMessage.RosterWanted(roster(own))),
                 any.map(ring -> new QuorumMessage.RosterPledged(ring, 7)),
                 any.map(ring -> new QuorumMessage.PledgesOverdue(ring, 7)),

@@ -136,13 +136,13 @@ class ReloadTest {
     }
 
     @Test
-    void shouldRefuseWhatWouldTakeQuorumAwayAndNameTheRule() {
+    void shouldRefuseToRemoveAMemberOrToChangeWithoutQuorumAndNameTheRule() {
         final IdealCluster cluster = Clusters.of(3, TallyModes.PLAIN);
         cluster.start(range(1, 2));
 
-        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1, 1, 1, 1))
-                        .orElseThrow())
-                .isEqualTo("the nodes would lose quorum, as 2 of then 5 votes are present");
+        assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1, 1, 1, 1)))
+                .as("the change waits until the added nodes have started")
+                .isEmpty();
         assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1)).orElseThrow())
                 .isEqualTo("nodes 2 are members of the ring: stop them before you remove them");
         assertThat(cluster.refusalOf(settings(1, TallyModes.PLAIN, 1, 1))).isEmpty();

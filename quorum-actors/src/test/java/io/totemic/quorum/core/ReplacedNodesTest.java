@@ -7,7 +7,6 @@ package io.totemic.quorum.core;
 import static io.totemic.quorum.core.Clusters.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -88,23 +87,19 @@ final class ReplacedNodesTest {
         final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
         Clusters.range(1, 2).forEach(node -> files.put(node, file(node.value(), "12", options)));
         final IdealCluster cluster = new IdealCluster(files);
-        cluster.add(Capability.CLUSTER_IDENTITY);
         cluster.start(Clusters.range(1, 2));
         cluster.crash(node(1));
         return cluster;
     }
 
     @Test
-    void shouldKeepWaitingForAllOnARingWithAnEarlierBuild() {
+    void shouldNotWaitForANodeThatTheFilesHaveReplaced() {
         final IdealCluster cluster = withoutNodeOne("two wait");
         cluster.edit(file(2, "23", "two wait"));
         cluster.edit(file(3, "23", "two wait"));
         cluster.partition(List.of(Clusters.range(2, 3)));
         cluster.start(Clusters.range(2, 3));
-        assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
 
-        cluster.add(Capability.REPLACED_NODES);
-        cluster.start(Clusters.range(2, 3));
         assertThat(cluster.verdict(node(2)).isQuorate()).isTrue();
         assertThat(cluster.status(node(2)).roster().nodes()).isEqualTo(Clusters.range(2, 3));
     }
@@ -113,7 +108,6 @@ final class ReplacedNodesTest {
     @Test
     void shouldKeepWaitingForAllWithAFileOfThisNodeAlone() {
         final IdealCluster cluster = withoutNodeOne("two wait");
-        cluster.add(Capability.REPLACED_NODES);
         cluster.edit(file(2, "2", "plain"));
         cluster.start(node(2));
 
@@ -125,8 +119,6 @@ final class ReplacedNodesTest {
         final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
         Clusters.range(1, 5).forEach(node -> files.put(node, file(node.value(), "12345", "device lms")));
         final IdealCluster cluster = new IdealCluster(files);
-        cluster.add(Capability.CLUSTER_IDENTITY);
-        cluster.add(Capability.REPLACED_NODES);
         cluster.start(Clusters.range(1, 5));
         cluster.crash(node(5));
         cluster.request(node(1), QuorumMessage.Parameter.EXPECTED_VOTES, null, 4);
@@ -145,24 +137,19 @@ final class ReplacedNodesTest {
     }
 
     @Test
-    void shouldLimitTheDeviceOnlyWhileAllMembersCanRepeatThat() {
+    void shouldLimitTheDeviceWhenTheAbsentNodeIsGivenUpAndRepeatThatOnTheNextRing() {
         final IdealCluster cluster = withoutNodeOne("device");
-        cluster.request(node(2), QuorumMessage.Parameter.EXPECTED_VOTES, null, 1);
         assertThat(cluster.verdict(node(2)).isQuorate()).isFalse();
 
-        cluster.add(Capability.REPLACED_NODES);
-        cluster.start(node(2));
         cluster.request(node(2), QuorumMessage.Parameter.EXPECTED_VOTES, null, 1);
         assertThat(cluster.verdict(node(2)).isQuorate()).isTrue();
 
-        // A node that the roster lacks has no vote, so only its build ends the limit.
-        cluster.remove(Capability.REPLACED_NODES);
         cluster.edit(file(3, "23", "device"));
         cluster.partition(List.of(Clusters.range(2, 3)));
         cluster.start(node(3));
         assertThat(cluster.verdict(node(2)))
                 .isEqualTo(cluster.verdict(node(3)))
-                .matches(verdict -> !verdict.isQuorate());
+                .matches(verdict -> verdict.isQuorate());
     }
 
     /** Nodes 3 and 4 have won the tie. Of the other half, only node 5 runs. */
@@ -170,7 +157,6 @@ final class ReplacedNodesTest {
         final TreeMap<NodeId, VoteQuorumSettings> files = new TreeMap<>();
         Clusters.range(3, 6).forEach(node -> files.put(node, file(node.value(), "3456", "lowest")));
         final IdealCluster cluster = new IdealCluster(files);
-        List.of(Capability.CLUSTER_IDENTITY, Capability.OWN_HISTORY).forEach(cluster::add);
         cluster.start(Clusters.range(3, 6));
         cluster.partition(List.of(Clusters.range(3, 4), Clusters.range(5, 6).plus(node(2))));
         cluster.crash(node(6));
@@ -194,7 +180,6 @@ final class ReplacedNodesTest {
     @Test
     void shouldNotLetAHostBreakATieBecauseItHasRunAlone() {
         final IdealCluster cluster = afterALostTie();
-        cluster.add(Capability.JOINT_GUARANTEES);
         cluster.partition(List.of(Clusters.range(3, 4), Clusters.range(5, 5), Clusters.range(6, 6)));
         cluster.loseDisk(node(6));
         cluster.edit(file(6, "6", "plain"));

@@ -64,7 +64,7 @@ record RingTable(String name, List<Claimant> members, List<String> steps) {
     private static Claimant member(final String line, final Roster commonFile) {
         final List<String> words = List.of(line.split(" ", -1));
         final Roster file = valueOf("file=", words).map(RingTable::roster).orElse(commonFile);
-        final Identity identity = words.get(1).equals("new")
+        final Identity identity = List.of("new", "-").contains(words.get(1))
                 ? Identity.NONE
                 : new Identity(
                         new ClusterId(words.get(1).charAt(0)),

@@ -6,8 +6,6 @@ package io.totemic.quorum.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.quorum.core.RosterHistory.Mistake;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,8 +24,7 @@ class RosterAgreementTest {
     void shouldNeverLetTwoRingsBeQuorate() {
         int changes = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
-            final RosterHistory history =
-                    new RosterHistory(seed, Mistake.NONE, seed % 2 == 0 ? Capabilities.OWN : Capabilities.NONE);
+            final RosterHistory history = new RosterHistory(seed, Mistake.NONE);
             assertThat(history.run(STEPS)).as("seed %s", seed).isNull();
             changes += history.changes();
         }
@@ -37,11 +34,9 @@ class RosterAgreementTest {
     /** A node whose disk hangs forgets, when it crashes, each change that was agreed without its promise. */
     @Test
     void shouldNeverLetTwoRingsBeQuorateWhileDisksHang() {
-        // The vetoes of the nodes' files would hide nearly every mistake.
-        final Capabilities withoutVetoes = Capabilities.NONE.plus(Capability.OVERDUE_PLEDGES.number());
         for (int seed = 0; seed < HISTORIES / 5; seed++) {
             final RosterHistory history =
-                    new RosterHistory(seed, Mistake.NONE, withoutVetoes).withHungDisks(Clusters.range(1, 2 + seed % 3));
+                    new RosterHistory(seed, Mistake.NONE).withHungDisks(Clusters.range(1, 2 + seed % 3));
 
             assertThat(history.run(2 * STEPS)).as("seed %s", seed).isNull();
         }
@@ -51,7 +46,6 @@ class RosterAgreementTest {
     @ParameterizedTest
     @CsvSource({"FORGETS_ROSTER, 31", "FORGETS_PROMISE, 12815", "PROMISES_TOO_EARLY, 754"})
     void shouldNoticeWhatNodesDoWrong(final Mistake mistake, final long seed) {
-        assertThat(new RosterHistory(seed, mistake, Capabilities.NONE).run(STEPS))
-                .isNotNull();
+        assertThat(new RosterHistory(seed, mistake).run(STEPS)).isNotNull();
     }
 }

@@ -4,9 +4,8 @@
  */
 package io.totemic.quorum.core;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -46,8 +45,8 @@ final class RosterHistory {
         private final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         private final List<SaidMessage> said = new ArrayList<>();
 
-        private Ring(final RingId id, final NodeSet members, final Capabilities capabilities) {
-            configuration = new RegularConfiguration(id, members, members, capabilities);
+        private Ring(final RingId id, final NodeSet members) {
+            configuration = new RegularConfiguration(id, members, members, Level.CURRENT);
         }
     }
 
@@ -126,10 +125,8 @@ final class RosterHistory {
 
         /** Two calls are the deadline for promises, so that many changes are agreed without some members. */
         private void losePatience() {
-            if (capabilities.has(Capability.OVERDUE_PLEDGES)) {
-                tally.onTime(0, effects);
-                apply();
-            }
+            tally.onTime(0, effects);
+            apply();
         }
 
         private void write() {
@@ -176,7 +173,6 @@ final class RosterHistory {
     }
 
     private final Mistake mistake;
-    private final Capabilities capabilities;
     private final SplittableRandom random;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<RingId, Map<Integer, String>> verdicts = new HashMap<>();
@@ -186,8 +182,7 @@ final class RosterHistory {
     private int changes;
     private String violation;
 
-    RosterHistory(final long seed, final Mistake mistake, final Capabilities capabilities) {
-        this.capabilities = capabilities;
+    RosterHistory(final long seed, final Mistake mistake) {
         this.mistake = mistake;
         random = new SplittableRandom(seed);
         final int[] votes = {1, 1, 1, 1, 1};
@@ -317,7 +312,7 @@ final class RosterHistory {
         for (final NodeSet part : parts) {
             if (!part.isEmpty()) {
                 ringSeq += 4;
-                final Ring ring = new Ring(new RingId(part.lowest(), ringSeq), part, capabilities);
+                final Ring ring = new Ring(new RingId(part.lowest(), ringSeq), part);
                 log.append("ring ").append(ringSeq).append(": ").append(part).append('\n');
                 nodes.stream().filter(node -> part.contains(node.id)).forEach(node -> node.enter(ring));
             }

@@ -6,11 +6,11 @@ package io.totemic.quorum.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class VetoesTest {
     @ParameterizedTest
     @MethodSource("cases")
     void shouldDenyQuorumAsTheTableSays(final RingTable ring) {
-        final ClusterChoice choice = ClusterChoice.of(ring.members(), Optional.of(RingTable.PROPOSAL), true);
+        final ClusterChoice choice = ClusterChoice.of(ring.members(), RingTable.PROPOSAL, Level.CURRENT);
         final TreeMap<NodeId, Roster> files = new TreeMap<>();
         ring.members().forEach(member -> files.put(member.node(), member.file()));
         final Consensus count = countBy(choice.latest().agreed(), NodeSet.copyOf(files.keySet()));

@@ -4,10 +4,11 @@
  */
 package io.totemic.fuzz;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
@@ -64,8 +65,8 @@ final class ExampleFrames {
                 new RegularMessage(ONE, 8, 6, RING, true, false, RegularMessageCodec.encapsulate(data)),
                 new MergeDetect(ONE, RING),
                 new MergeDetect(ONE, RING, new Hearing(MEMBERS, NodeSet.of(THREE), RING, true)),
-                new Join(ONE, MEMBERS, NodeSet.of(NodeId.of(2)), 12, false, Capabilities.NONE, 0),
-                new Join(THREE, MEMBERS, NodeSet.of(THREE), 12, true, Capabilities.NONE, 0),
+                new Join(ONE, MEMBERS, NodeSet.of(NodeId.of(2)), 12, false, Level.CURRENT, 0, Release.UNKNOWN),
+                new Join(THREE, MEMBERS, NodeSet.of(THREE), 12, true, Level.CURRENT, 0, Release.UNKNOWN),
                 empty,
                 empty.filled(entries),
                 new TokenHoldCancel(THREE, RING),

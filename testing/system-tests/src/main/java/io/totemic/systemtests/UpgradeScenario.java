@@ -5,7 +5,7 @@
 package io.totemic.systemtests;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Cluster;
 import io.totemic.systemtests.harness.Ring;
@@ -42,22 +42,13 @@ final class UpgradeScenario extends Scenario {
     @Mixin
     private RingOptions options;
 
-    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "The other build.")
+    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "The previous release.")
     private String commit;
 
     @Option(
             names = "--builds",
             description = "Where the other build is made and kept; by default in a temporary directory.")
     private Path builds;
-
-    @Option(
-            names = "--pretend",
-            defaultValue = "63",
-            description = {
-                "A capability that no build has, announced by the current one; by default ${DEFAULT-VALUE}.",
-                "From 32 on the other build must be one that announces its own."
-            })
-    private int pretended;
 
     @Option(names = "--rate", defaultValue = "500", description = "Messages a second of each node.")
     private int rate;
@@ -88,7 +79,7 @@ final class UpgradeScenario extends Scenario {
             ring.awaitMembers();
             traffic.write(rate, bytes);
             TimeUnit.SECONDS.sleep(seconds);
-            for (final Build next : List.of(Build.current(Capabilities.OWN.plus(pretended)), other)) {
+            for (final Build next : List.of(Build.current(), other)) {
                 for (final int node : ring.nodes()) {
                     replace(ring, traffic, node, next);
                 }
@@ -116,40 +107,32 @@ final class UpgradeScenario extends Scenario {
         final String ringId = ring.awaitMembers().ringId();
         traffic.write(List.of(node), rate, bytes);
         report().say("node %d is of %s: ring %s", node, next.name(), ringId);
-        claimCapabilities(ring);
+        claimLevel(ring);
         TimeUnit.SECONDS.sleep(seconds);
     }
 
-    /** What only the current build understands is used when all nodes are of it, and at no other time. */
-    private void claimCapabilities(final Ring ring) throws IOException {
+    /** The ring has the current level when all nodes are of the current build, and at no other time. */
+    private void claimLevel(final Ring ring) throws IOException {
         final Set<String> others = new TreeSet<>();
         buildOf.forEach((node, build) -> {
             if (!build.isCurrent()) {
                 others.add(String.valueOf(node));
             }
         });
+        final Level level = others.isEmpty() ? Level.CURRENT : Level.OLDEST;
         for (int node = 1; node <= NODES; node++) {
             if (buildOf.get(node).isCurrent()) {
                 final JsonNode answer = ring.get(node, "/cluster/capabilities");
                 final Set<String> lackedBy = new HashSet<>();
                 answer.path("lackedBy").fieldNames().forEachRemaining(lackedBy::add);
                 report().claim(
-                                has(answer.path("own"))
-                                        && has(answer.path("ring")) == others.isEmpty()
+                                answer.path("ownLevel").asText().equals(Level.CURRENT.toString())
+                                        && answer.path("ringLevel").asText().equals(level.toString())
                                         && lackedBy.equals(others),
                                 "node %d of the current build: %s",
                                 node,
                                 answer);
             }
         }
-    }
-
-    private boolean has(final JsonNode capabilities) {
-        for (final JsonNode capability : capabilities) {
-            if (capability.asInt() == pretended) {
-                return true;
-            }
-        }
-        return false;
     }
 }

@@ -45,7 +45,7 @@ final class ConsensusTimeouts {
         toldNs.clear();
     }
 
-    /** Notes what {@code member} tells; {@code null} from a build that tells nothing. */
+    /** Notes what {@code member} tells; {@code null} if its message lacks that part. */
     void told(final NodeId member, final byte[] told) {
         if (told != null && told.length >= Long.BYTES) {
             final long timeoutNs = new UnsafeBuffer(told).getLong(0, ByteOrder.LITTLE_ENDIAN);

@@ -4,8 +4,6 @@
  */
 package io.totemic.totem.core;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.SequenceNumbers;
 
 /**
@@ -18,18 +16,10 @@ import io.totemic.protocol.SequenceNumbers;
  */
 final class RecoveryProgress {
 
-    /** All members must count alike, or one would send new messages while others still recover. */
-    private final int firstCountingVisit;
-
     private boolean isRetransmitFlagMine;
     private int flagClearVisits;
     private int installSeq;
     private int completeVisits;
-
-    /** For one attempt to install a ring with these capabilities. */
-    RecoveryProgress(final Capabilities ofRing) {
-        firstCountingVisit = ofRing.has(Capability.SHORT_RECOVERY) ? 2 : 3;
-    }
 
     /**
      * The retransmit flag as this node leaves it: set while it has old frames to send, cleared only by the node that
@@ -55,7 +45,7 @@ final class RecoveryProgress {
         if (flagClearVisits == 2) {
             installSeq = tokenSeq;
         }
-        final boolean isAllSent = flagClearVisits >= firstCountingVisit;
+        final boolean isAllSent = flagClearVisits >= 2;
         final boolean isComplete = isAllSent && !SequenceNumbers.isAfter(installSeq, tokenAru);
         completeVisits = isComplete ? completeVisits + 1 : 0;
         return completeVisits == 2;

@@ -6,7 +6,6 @@ package io.totemic.totem.core;
 
 import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.membership.core.SealReport;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
@@ -279,9 +278,7 @@ public final class RetransmitTracker {
         Invariants.check(isSealed, "cannot recover ring %s: it was not sealed", plan.oldRingId());
         recovering = new RingFrames(plan.ringId(), settings, forgedFrames);
         recovering.isTokenMade = !plan.ringId().representative().equals(settings.self());
-        recovering.congestionHops = plan.capabilities().has(Capability.BUSY_NETWORKS)
-                ? plan.members().size()
-                : 0;
+        recovering.congestionHops = plan.members().size();
         transitional = plan.transitional();
         mode = Mode.RECOVERING;
         out.add(new TrackerEffect.PassRecover(
@@ -316,7 +313,7 @@ public final class RetransmitTracker {
             deliverRest(plan, out);
         }
         out.add(new TrackerEffect.DeliverConfiguration(
-                new RegularConfiguration(plan.ringId(), plan.members(), plan.joined(), plan.capabilities())));
+                new RegularConfiguration(plan.ringId(), plan.members(), plan.joined(), plan.level())));
         installed = recovering;
         receipts = new Receipts(settings.self(), plan.members(), installed);
         recovering = null;

@@ -5,7 +5,6 @@
 package io.totemic.totem.core;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.OrfToken;
@@ -18,15 +17,11 @@ final class Sequencing {
     private final Forwarder forwarder;
     private final ReservationPolicy policy = new ReservationPolicy();
     private final NodeSet members;
-    private final boolean isSupported;
 
     Sequencing(final TokenHolder holder, final RecoveryPlan plan) {
         this.holder = holder;
         forwarder = holder.forwarder;
         members = plan.members();
-        isSupported = members.size() > 1
-                && plan.capabilities().has(Capability.SEQUENCER)
-                && plan.capabilities().has(Capability.STOP_AT_GAPS);
     }
 
     /** How long the token rests at a sequencer. The timeouts of a ring allow for a token that is held. */
@@ -91,7 +86,7 @@ final class Sequencing {
 
     /** The veto with which the token leaves, if {@code remainingHops} are left of other vetoes. */
     int vetoHops(final int remainingHops, final long nowNs) {
-        if (!isSupported) {
+        if (members.size() == 1) {
             return 0;
         }
         if (needsToken()) {
@@ -105,7 +100,7 @@ final class Sequencing {
     boolean reserves(final TokenArrival arrival, final long nowNs) {
         final int keptFrames = arrival.token().seq() - arrival.released();
         final int rotationFrames = holder.settings.flow().windowSizeMessages();
-        return isSupported
+        return members.size() > 1
                 && policy.isWriting(nowNs)
                 && keptFrames + 4 * rotationFrames <= SortQueue.CAPACITY - SequencerWindow.KEPT_FRAMES;
     }

@@ -95,8 +95,7 @@ public record TokenArrival(
             limit.onPiece();
         }
         limit.onToken(nowNs);
-        if (frames.requests.add(requests, expected, token.congestion().isPresent(), nowNs)
-                && frames.congestionHops > 0) {
+        if (frames.requests.add(requests, expected, token.congestion().isPresent(), nowNs)) {
             limit.onRepeatedRequest(nowNs);
         }
         final Congestion congestion = congestionAfter(token.congestion(), limit.framePieces(), frames, hasNewPieces);

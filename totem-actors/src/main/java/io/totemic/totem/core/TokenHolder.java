@@ -87,7 +87,7 @@ public final class TokenHolder {
             aruWatch = new AruWatch(settings, nowNs);
             retransmission = new TokenRetransmission(settings.timers().retransmitNs());
             recoveryFrames = new ArrayDeque<>(encapsulated);
-            recovery = new RecoveryProgress(plan.capabilities());
+            recovery = new RecoveryProgress();
         }
 
         void change(final TotemSettings settings) {

@@ -15,7 +15,7 @@ import io.totemic.protocol.NodeId;
  * @param loss when something counts as lost
  * @param initialSeq the frames of each ring are numbered from the seq after this: 0, or another value in tests of the
  *     wrap-around; the same on all nodes
- * @param mayWrap whether a ring goes on when its seqs run out, as one of older builds does; only for tests
+ * @param mayWrap whether a ring goes on when its seqs run out; only for tests of the wrap-around
  */
 public record TotemSettings(
         NodeId self, TokenTimers timers, FlowLimits flow, LossLimits loss, int initialSeq, boolean mayWrap) {

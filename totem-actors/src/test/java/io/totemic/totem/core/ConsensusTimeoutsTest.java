@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
@@ -116,7 +117,7 @@ class ConsensusTimeoutsTest {
     }
 
     private void begin(final RingId ringId, final NodeSet members) {
-        one.onConfiguration(new RegularConfiguration(ringId, members, NodeSet.EMPTY), out);
+        one.onConfiguration(new RegularConfiguration(ringId, members, NodeSet.EMPTY, Level.CURRENT), out);
         one.onContribution(ringId, ServiceId.VOTEQUORUM, new byte[0], out);
         steps();
     }

@@ -12,11 +12,9 @@ import static io.totemic.totem.core.Totems.seqs;
 import static io.totemic.totem.core.Totems.settings;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
-import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
@@ -45,7 +43,7 @@ final class HolderDriver {
         final HolderDriver driver =
                 new HolderDriver(settings(self), IntStream.rangeClosed(1, size).toArray());
         driver.holder.onRecover(driver.plan, List.of(), driver.nowNs);
-        for (int visit = 0; visit < 4; visit++) {
+        for (int visit = 0; visit < 3; visit++) {
             driver.visit(driver.token(0));
         }
         driver.install();
@@ -84,19 +82,15 @@ final class HolderDriver {
         return installed(inRecovery(settings));
     }
 
-    /** The same on a ring that can have a sequencer, once the vetoes of its start are over. */
-    static HolderDriver capable(final int self) {
-        final HolderDriver driver = new HolderDriver(
-                settings(self),
-                new RecoveryPlan(
-                        RING, nodes(1, 2, 3), RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Capabilities.ALL));
-        driver.holder.onRecover(driver.plan, List.of(), driver.nowNs);
-        installed(driver).nowNs += ReservationPolicy.VETO_AFTER_NEED_NS;
+    /** The same once the vetoes of its start are over. */
+    static HolderDriver pastVetoes(final int self) {
+        final HolderDriver driver = installed(self);
+        driver.nowNs += ReservationPolicy.VETO_AFTER_NEED_NS;
         return driver;
     }
 
     private static HolderDriver installed(final HolderDriver driver) {
-        for (int visit = 0; visit < 4; visit++) {
+        for (int visit = 0; visit < 3; visit++) {
             driver.visit(driver.token(0));
         }
         driver.install();

@@ -12,7 +12,7 @@ import static io.totemic.totem.core.TrackerDriver.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.Piece;
@@ -26,12 +26,12 @@ class PiecesTest {
 
     private static final int PIECES = 20;
 
-    private TrackerDriver driver = installed(Capabilities.OWN);
+    private final TrackerDriver driver = installed();
     private int nextPiece;
 
-    private static TrackerDriver installed(final Capabilities capabilities) {
+    private static TrackerDriver installed() {
         final RecoveryPlan plan = new RecoveryPlan(
-                OLD, nodes(1, 2, 3), Totems.ring(2, 0), NodeSet.EMPTY, nodes(2), false, 0, 0, capabilities);
+                OLD, nodes(1, 2, 3), Totems.ring(2, 0), NodeSet.EMPTY, nodes(2), false, 0, 0, Level.CURRENT);
         final TrackerDriver driver = new TrackerDriver();
         driver.recover(plan);
         driver.install(plan);
@@ -84,15 +84,6 @@ class PiecesTest {
         missFrames(1, 6, Congestion.NONE);
 
         assertThat(mark().framePieces()).isEqualTo(Congestion.FRAME_PIECES_MAX);
-    }
-
-    @Test
-    void shouldNotMarkTheTokenOfAnOlderBuild() {
-        driver = installed(Capabilities.NONE);
-
-        missFrames(1, 3, Congestion.NONE);
-
-        assertThat(mark().isPresent()).isFalse();
     }
 
     @Test

@@ -6,11 +6,10 @@ package io.totemic.totem.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** When recovery is complete: paper section 5.3, with Corosync's counts. */
+/** When recovery is complete: paper section 5.3. */
 class RecoveryProgressTest {
 
     /** Visits after which any node has sent its old frames. */
@@ -19,7 +18,7 @@ class RecoveryProgressTest {
     /** A node that has old messages to send raises the flag, and lowers it when they are sent. */
     @Test
     void shouldRaiseTheFlagWhileItHasFramesAndLowerItAfterwards() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        final RecoveryProgress progress = new RecoveryProgress();
 
         assertThat(progress.flagAfter(false, true)).isTrue();
         assertThat(progress.flagAfter(true, true)).isTrue();
@@ -30,7 +29,7 @@ class RecoveryProgressTest {
     /** Only the node that raised the flag lowers it. */
     @Test
     void shouldLeaveTheFlagOfAnotherUp() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        final RecoveryProgress progress = new RecoveryProgress();
 
         assertThat(progress.flagAfter(true, true)).isTrue();
         assertThat(progress.flagAfter(true, false)).isTrue();
@@ -40,8 +39,7 @@ class RecoveryProgressTest {
     @Test
     void shouldLowerTheFlagOfTheFirstTokenIfItMadeIt() {
         assertThat(creatingTheToken(true).flagAfter(true, false)).isFalse();
-        assertThat(new RecoveryProgress(Capabilities.NONE).flagAfter(true, false))
-                .isTrue();
+        assertThat(new RecoveryProgress().flagAfter(true, false)).isTrue();
     }
 
     /** Once it has lowered the flag, a raised flag is another node's. */
@@ -53,30 +51,20 @@ class RecoveryProgressTest {
         assertThat(progress.flagAfter(true, false)).isTrue();
     }
 
-    /** With nothing to exchange, it takes four visits. */
+    /** With nothing to exchange, it takes three visits. */
     @Test
-    void shouldCompleteAtTheFourthVisitAtTheEarliest() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
-
-        assertThat(progress.onVisit(false, 0, 0)).isFalse();
-        assertThat(progress.onVisit(false, 0, 0)).isFalse();
-        assertThat(progress.onVisit(false, 0, 0)).isFalse();
-        assertThat(progress.onVisit(false, 0, 0)).isTrue();
-        assertThat(progress.onVisit(false, 0, 0)).isFalse();
-    }
-
-    @Test
-    void shouldCompleteAtTheThirdVisitIfAllMembersCountTheSecond() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+    void shouldCompleteAtTheThirdVisitAtTheEarliest() {
+        final RecoveryProgress progress = new RecoveryProgress();
 
         assertThat(progress.onVisit(false, 5, 5)).isFalse();
         assertThat(progress.onVisit(false, 7, 7)).isFalse();
         assertThat(progress.onVisit(false, 7, 7)).isTrue();
+        assertThat(progress.onVisit(false, 7, 7)).isFalse();
     }
 
     @Test
     void shouldNotCountASecondVisitWhoseAruIsBehind() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.onVisit(false, 5, 5);
         progress.onVisit(false, 7, 5);
 
@@ -86,8 +74,8 @@ class RecoveryProgressTest {
 
     /** The member that has set the flag in between would not yet know that it has everything. */
     @Test
-    void shouldNotCountAVisitBeforeTheFlagWasUpAgainInAShortRecovery() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.OWN);
+    void shouldNotCountAVisitBeforeTheFlagWasUpAgain() {
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.onVisit(false, 0, 0);
         progress.onVisit(true, 3, 3);
 
@@ -97,20 +85,19 @@ class RecoveryProgressTest {
     }
 
     private static RecoveryProgress creatingTheToken(final boolean hasFramesToSend) {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.flagAfter(false, hasFramesToSend);
         return progress;
     }
 
     @Test
     void shouldStartOverWhenTheFlagIsUpAgain() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
-        progress.onVisit(false, 0, 0);
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.onVisit(false, 0, 0);
         progress.onVisit(false, 0, 0);
 
         assertThat(progress.onVisit(true, 3, 0)).isFalse();
-        for (int visit = 0; visit < 3; visit++) {
+        for (int visit = 0; visit < 2; visit++) {
             assertThat(progress.onVisit(false, 3, 3)).isFalse();
         }
         assertThat(progress.onVisit(false, 3, 3)).isTrue();
@@ -121,7 +108,7 @@ class RecoveryProgressTest {
      */
     @Test
     void shouldWaitUntilTheAruHasReachedTheInstallSeqTwice() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.onVisit(false, 9, 2);
         progress.onVisit(false, 9, 2);
 
@@ -135,7 +122,7 @@ class RecoveryProgressTest {
     /** The seq of the second visit counts, not that of the first. */
     @Test
     void shouldTakeTheInstallSeqFromTheSecondVisit() {
-        final RecoveryProgress progress = new RecoveryProgress(Capabilities.NONE);
+        final RecoveryProgress progress = new RecoveryProgress();
         progress.onVisit(false, 5, 5);
         progress.onVisit(false, 7, 5);
 

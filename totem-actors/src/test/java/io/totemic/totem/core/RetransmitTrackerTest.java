@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.InvariantViolation;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.RegularMessageCodec;
@@ -100,7 +100,7 @@ class RetransmitTrackerTest {
         two.receive(1, 2);
         two.suspend();
         final RecoveryPlan plan =
-                new RecoveryPlan(NEW, nodes(1, 2), OLD, nodes(1, 2, 3), nodes(1, 2), false, 1, 0, Capabilities.NONE);
+                new RecoveryPlan(NEW, nodes(1, 2), OLD, nodes(1, 2, 3), nodes(1, 2), false, 1, 0, Level.CURRENT);
 
         assertThat(two.recover(plan)).contains("recover 1.8 with 0");
     }

@@ -9,7 +9,7 @@ import static io.totemic.totem.core.TrackerDriver.*;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.OrfToken;
@@ -108,7 +108,7 @@ class SafeDeliveryPaperTest {
         two.receive(safe(OLD, 3, 1), safe(OLD, 3, 2), frame(OLD, 3, 3));
         two.suspend();
         final RecoveryPlan plan =
-                new RecoveryPlan(NEW, nodes(1, 2, 4), OLD, nodes(1, 2, 3), nodes(1, 2), true, 4, 1, Capabilities.NONE);
+                new RecoveryPlan(NEW, nodes(1, 2, 4), OLD, nodes(1, 2, 3), nodes(1, 2), true, 4, 1, Level.CURRENT);
         two.recover(plan);
 
         assertThat(two.install(plan))
@@ -182,7 +182,7 @@ class SafeDeliveryPaperTest {
         two.receive(frame(OLD, 1, 1));
         two.suspend();
         final RecoveryPlan plan =
-                new RecoveryPlan(NEW, nodes(2, 3), OLD, nodes(1, 2, 3), nodes(2, 3), true, 2, 1, Capabilities.NONE);
+                new RecoveryPlan(NEW, nodes(2, 3), OLD, nodes(1, 2, 3), nodes(2, 3), true, 2, 1, Level.CURRENT);
         two.recover(plan);
         assertThat(two.receive(
                         encapsulating(3, 1, true, safe(OLD, 1, 3)), encapsulating(3, 2, false, frame(OLD, 1, 4))))
@@ -198,7 +198,7 @@ class SafeDeliveryPaperTest {
         two.receive(frame(OLD, 1, 1));
         two.suspend();
         final RecoveryPlan plan =
-                new RecoveryPlan(NEW, nodes(2, 3), OLD, nodes(1, 2, 3), nodes(2, 3), true, 2, 1, Capabilities.NONE);
+                new RecoveryPlan(NEW, nodes(2, 3), OLD, nodes(1, 2, 3), nodes(2, 3), true, 2, 1, Level.CURRENT);
         two.recover(plan);
         two.receive(encapsulating(3, 2, true, frame(OLD, 1, 4)));
         two.suspend();
@@ -224,7 +224,7 @@ class SafeDeliveryPaperTest {
     }
 
     private static RecoveryPlan alone() {
-        return new RecoveryPlan(LATER, nodes(2), OLD, nodes(1, 2, 3), nodes(2), true, 2, 1, Capabilities.NONE);
+        return new RecoveryPlan(LATER, nodes(2), OLD, nodes(1, 2, 3), nodes(2), true, 2, 1, Level.CURRENT);
     }
 
     private static RegularMessage safe(final RingId ringId, final int sender, final int seq) {

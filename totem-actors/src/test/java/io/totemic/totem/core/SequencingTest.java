@@ -17,7 +17,7 @@ final class SequencingTest {
     private static final Reservation OF_NODE_1 = new Reservation(1, 7, 900);
     private static final String PASSED = "token to 3";
 
-    private final HolderDriver node = HolderDriver.capable(2);
+    private final HolderDriver node = HolderDriver.pastVetoes(2);
 
     @Test
     void shouldReserveTheTokenAfterARowOfCallsAndResignAfterAPause() {
@@ -32,19 +32,13 @@ final class SequencingTest {
     }
 
     @Test
-    void shouldNotReserveAgainstAVetoOrWithAMissingFrameOrBesideAnOlderBuild() {
+    void shouldNotReserveAgainstAVetoOrWithAMissingFrame() {
         callInARow(node);
         assertThat(node.visit(node.token(0).vetoHops(2)))
                 .contains("multicast 1")
                 .doesNotContain("grant");
         callInARow(node);
         assertThat(node.visit(node.token(2), 1)).contains("multicast 3").doesNotContain("grant");
-
-        final HolderDriver old = HolderDriver.installed(2);
-        callInARow(old);
-        old.submit(1);
-        old.visit(old.token(0));
-        assertThat(old.sent()).matches(token -> !token.isReserved() && token.vetoHops() == 0);
     }
 
     @Test

@@ -11,6 +11,7 @@ import static io.totemic.totem.core.Totems.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RegularConfiguration;
@@ -210,7 +211,7 @@ class SyncBarrierTest {
     void shouldSynchroniseAnyServiceInTheSameRound() {
         final SyncBarrier three =
                 new SyncBarrier(node(1), EnumSet.of(ServiceId.CMAP, ServiceId.CPG, ServiceId.VOTEQUORUM), 1);
-        three.onConfiguration(new RegularConfiguration(FIRST, nodes(1), NodeSet.EMPTY), out);
+        three.onConfiguration(new RegularConfiguration(FIRST, nodes(1), NodeSet.EMPTY, Level.CURRENT), out);
         three.onContribution(FIRST, ServiceId.VOTEQUORUM, text("votes"), out);
         three.onContribution(FIRST, ServiceId.CPG, text("list"), out);
         out.clear();
@@ -337,7 +338,7 @@ class SyncBarrierTest {
     }
 
     private List<String> regular(final RingId ringId, final NodeSet members) {
-        barrier.onConfiguration(new RegularConfiguration(ringId, members, NodeSet.EMPTY), out);
+        barrier.onConfiguration(new RegularConfiguration(ringId, members, NodeSet.EMPTY, Level.CURRENT), out);
         return steps();
     }
 

@@ -494,14 +494,14 @@ class TokenVisitTest {
     void shouldKeepTheCompletingTokenUntilItsOwnInstall() {
         final HolderDriver two = HolderDriver.inRecovery(2);
         two.submit(3);
-        for (int visit = 0; visit < 3; visit++) {
+        for (int visit = 0; visit < 2; visit++) {
             assertThat(two.visit(two.token(0))).endsWith("token to 3");
         }
 
         assertThat(two.visit(two.token(0))).containsExactly("recovery complete on " + RING);
         assertThat(two.after(RETRANSMIT_NS)).isEmpty();
         assertThat(two.install()).containsExactly("token to 3");
-        assertThat(two.sent().tokenSeq()).isEqualTo(4);
+        assertThat(two.sent().tokenSeq()).isEqualTo(3);
         assertThat(two.after(RETRANSMIT_NS)).containsExactly("token to 3");
     }
 
@@ -511,7 +511,7 @@ class TokenVisitTest {
     @Test
     void shouldNotLoseTheTokenThatWaitsForTheInstall() {
         final HolderDriver two = HolderDriver.inRecovery(2);
-        for (int visit = 0; visit < 4; visit++) {
+        for (int visit = 0; visit < 3; visit++) {
             two.visit(two.token(0));
         }
 
@@ -533,7 +533,7 @@ class TokenVisitTest {
     void shouldSendApplicationMessagesOnlyAfterSynchronisation() {
         final HolderDriver two = HolderDriver.inRecovery(2);
         two.submit(3);
-        for (int visit = 0; visit < 4; visit++) {
+        for (int visit = 0; visit < 3; visit++) {
             two.visit(two.token(0));
         }
         two.install();
@@ -553,7 +553,7 @@ class TokenVisitTest {
         two.holder.onSuspend();
         two.holder.onRecover(two.plan, List.of(), two.nowNs);
 
-        for (int visit = 0; visit < 3; visit++) {
+        for (int visit = 0; visit < 2; visit++) {
             assertThat(two.visit(two.token(0))).endsWith("token to 3").noneMatch(step -> step.startsWith("multicast"));
         }
         assertThat(two.visit(two.token(0))).containsExactly("recovery complete on " + RING);

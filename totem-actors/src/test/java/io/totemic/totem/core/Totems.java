@@ -5,7 +5,7 @@
 package io.totemic.totem.core;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -100,7 +100,7 @@ final class Totems {
 
     /** The plan of a first ring. */
     static RecoveryPlan firstPlan(final RingId ringId, final NodeSet members) {
-        return new RecoveryPlan(ringId, members, ringId, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Capabilities.NONE);
+        return new RecoveryPlan(ringId, members, ringId, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Level.CURRENT);
     }
 
     static RegularMessage frame(final RingId ringId, final int sender, final int seq) {

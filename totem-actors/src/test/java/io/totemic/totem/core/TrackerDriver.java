@@ -13,8 +13,8 @@ import static io.totemic.totem.core.Totems.seqs;
 import static io.totemic.totem.core.Totems.settings;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
@@ -64,7 +64,7 @@ final class TrackerDriver {
     /** From OLD of 1, 2 and 3 to NEW of 1, 2 and 4, without 3. */
     static RecoveryPlan planOfNew(final int lowestAru) {
         return new RecoveryPlan(
-                NEW, nodes(1, 2, 4), OLD, nodes(1, 2, 3), nodes(1, 2), true, lowestAru + 1, 0, Capabilities.NONE);
+                NEW, nodes(1, 2, 4), OLD, nodes(1, 2, 3), nodes(1, 2), true, lowestAru + 1, 0, Level.CURRENT);
     }
 
     List<String> receive(final RegularMessage... frames) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.KeyStatus;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -54,7 +55,7 @@ class RekeyingActorTest {
     private static final NodeId PEER = NodeId.of(2);
     private static final NodeSet ALONE = NodeSet.of(SELF);
     private static final RegularConfiguration CONFIGURATION =
-            new RegularConfiguration(new RingId(SELF, 4), ALONE, ALONE);
+            new RegularConfiguration(new RingId(SELF, 4), ALONE, ALONE, Level.CURRENT);
     private static final ClusterKey OLD = new ClusterKey(new byte[128]);
     private static final ClusterKey NEW = new ClusterKey(new byte[130]);
 

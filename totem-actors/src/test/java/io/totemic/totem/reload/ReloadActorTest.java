@@ -7,7 +7,7 @@ package io.totemic.totem.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.ProtocolMessage;
@@ -43,7 +43,7 @@ class ReloadActorTest {
     private static final NodeId SELF = NodeId.of(1);
     private static final NodeSet ALONE = NodeSet.of(SELF);
     private static final RegularConfiguration CONFIGURATION =
-            new RegularConfiguration(new RingId(SELF, 4), ALONE, ALONE, Capabilities.OWN);
+            new RegularConfiguration(new RingId(SELF, 4), ALONE, ALONE, Level.CURRENT);
 
     private final TestInbox<BarrierCommand> barrier = TestInbox.create();
     private final TestInbox<HolderCommand> holder = TestInbox.create();

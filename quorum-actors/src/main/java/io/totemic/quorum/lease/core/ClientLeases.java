@@ -4,8 +4,6 @@
  */
 package io.totemic.quorum.lease.core;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -32,15 +30,11 @@ final class ClientLeases {
     /** The longest lease that a ring with this process has allowed. */
     private long longestNs;
 
-    /** Whether leases may have been given since the last primary ring with a build that does not know them. */
-    private boolean mayBeUnannounced;
-
     ClientLeases(final long ownNs, final long storedNs, final long nowNs) {
         this.ownNs = ownNs;
         onDisk = new LongestPromise(storedNs, ownNs, nowNs);
         formerNs = storedNs;
         formerUntilNs = nowNs + storedNs;
-        mayBeUnannounced = storedNs > 0;
     }
 
     LongestPromise onDisk() {
@@ -57,25 +51,18 @@ final class ClientLeases {
         return Math.max(ownNs, nowNs < formerUntilNs ? formerNs : 0);
     }
 
-    /** What to add to the takeover on a ring with these capabilities. An older build drops the locks of sessions. */
-    long addedToTakeoverNs(final Capabilities ofRing, final long nowNs) {
-        return mayBeUnannounced && !ofRing.has(Capability.LASTING_SESSIONS) ? Math.max(longestNs, waitNs(nowNs)) : 0;
-    }
-
     /** A ring whose members have these terms is primary. */
-    LeaseTerm.ForClients onPrimary(final Map<NodeId, Terms> terms, final PrimaryRule rule, final Capabilities ofRing) {
-        final boolean isSupported = ofRing.has(Capability.LASTING_SESSIONS);
-        mayBeUnannounced = isSupported;
+    LeaseTerm.ForClients onPrimary(final Map<NodeId, Terms> terms, final PrimaryRule rule) {
         final long leaseNs = terms.values().stream()
                 .mapToLong(Terms::clientLeaseNs)
-                .filter(ns -> isSupported && rule.isMajority(nodesWhere(terms, each -> each.clientLeaseNs() >= ns)))
+                .filter(ns -> rule.isMajority(nodesWhere(terms, each -> each.clientLeaseNs() >= ns)))
                 .reduce(0, Math::max);
         longestNs = Math.max(longestNs, leaseNs);
         final boolean mayHaveBeenGiven =
-                isSupported && rule.isMajority(rule.nodes().minus(nodesWhere(terms, each -> each.clientWaitNs() == 0)));
+                rule.isMajority(rule.nodes().minus(nodesWhere(terms, each -> each.clientWaitNs() == 0)));
         final long saidNs =
                 terms.values().stream().mapToLong(Terms::clientWaitNs).reduce(0, Math::max);
-        return new LeaseTerm.ForClients(leaseNs, Math.max(longestNs, mayHaveBeenGiven ? saidNs : 0), isSupported);
+        return new LeaseTerm.ForClients(leaseNs, Math.max(longestNs, mayHaveBeenGiven ? saidNs : 0), true);
     }
 
     private static NodeSet nodesWhere(final Map<NodeId, Terms> terms, final Predicate<Terms> condition) {

@@ -4,7 +4,6 @@
  */
 package io.totemic.quorum.lease.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
@@ -38,10 +37,10 @@ import java.util.function.ToLongFunction;
  * lease runs out,  stays              stays           regroup;        stays       stays              stays
  *   new silence                                       LAPSED
  * primary          in every phase: the lease rests on this ring
- * pending          in every phase: a lease of promises goes on, a lease of tokens alone is out of force
+ * pending          in every phase: the lease goes on
  * not primary      in every phase: no lease
  * question         in every phase: a promise to a member that has been on a ring to which this node contributed
- * echo             in every phase: renews a lease of promises
+ * echo             in every phase: renews the lease
  * </pre>
  *
  * <p>{@link Regime} says what renews the lease. Not thread-safe. Source: {@code docs/internals/lease.md}.
@@ -67,9 +66,6 @@ public final class Lease {
 
     /** What renews the lease. */
     enum Regime {
-        /** Only tokens do, because a member makes no promises. The lease ends with its ring. */
-        TOKENS,
-
         /** Tokens do, and echoes while the token is late. */
         TOKENS_AND_ECHOES,
 
@@ -145,7 +141,7 @@ public final class Lease {
         startedNs = nowNs;
         longest = new LongestPromise(storedNs, settings.consensusNs(), nowNs);
         ofClients = new ClientLeases(settings.clientLeaseNs(), storedForClientsNs, nowNs);
-        // The file may have been lost, or a build without it may have run in between.
+        // The file may have been lost.
         final long forgottenNs = Math.max(storedNs, settings.consensusNs());
         forgottenUntilNs = nowNs + forgottenNs;
     }
@@ -218,7 +214,6 @@ public final class Lease {
         hasInstalledMajority = primary != null && primary.rule().isMajority(ring.members());
         phase = Phase.INSTALLED;
         votes = Optional.empty();
-        silenceNs = hasPromises() ? silenceNs : 0;
         final NodeSet restarted = promises.onInstalled(ring.members().minus(settings.self()), lifeOf);
         // Once this ring has a lease, nobody waits for what its members have forgotten.
         echoes.forget(restarted::contains);
@@ -226,7 +221,7 @@ public final class Lease {
         rebase(basis.primary(), basis.notBeforeNs(), basis.takeover(), basis.rule());
         // A process that was away may bring a state in which the holders here have lost. A new process has none.
         final boolean haveStayed =
-                continuity.haveStayed(hasPromisedLease() ? ring.joined().minus(restarted) : ring.joined());
+                continuity.haveStayed(primary != null ? ring.joined().minus(restarted) : ring.joined());
         if (hadLease && !haveStayed) {
             RareBranch.TAKEOVER_DELAYED_BY_A_RETURN.reach();
             earlier.delayTakeover(nowNs + marginNs());
@@ -243,10 +238,8 @@ public final class Lease {
     public SortedMap<NodeId, byte[]> onSynchronised(final SortedMap<NodeId, byte[]> contributions, final long nowNs) {
         final TreeMap<NodeId, byte[]> said = new TreeMap<>(contributions);
         final TreeMap<NodeId, Terms> terms = new TreeMap<>();
-        if (hasPromises()) {
-            contributions.forEach((member, bytes) -> Terms.of(bytes).ifPresent(read -> terms.put(member, read)));
-            said.replaceAll((member, bytes) -> Terms.votesOf(bytes));
-        }
+        contributions.forEach((member, bytes) -> Terms.of(bytes).ifPresent(read -> terms.put(member, read)));
+        said.replaceAll((member, bytes) -> Terms.votesOf(bytes));
         earlier.onSynchronised(terms, nowNs);
         if (isWatching() && primary != null) {
             cutOff.onLost(promises.stillRunning(primary.members().minus(installed.members()), lifeOf), settings, nowNs);
@@ -276,7 +269,7 @@ public final class Lease {
             final QuorumStatus status, final PrimaryRule rule, final boolean isMajorityEnough, final long nowNs) {
         rebase(basis.primary(), basis.notBeforeNs(), basis.takeover(), rule);
         if (status.verdict().state() == QuorumVerdict.State.PENDING) {
-            isInForce = hasPromisedLease();
+            isInForce = primary != null;
             return false;
         }
         continuity.onVerdict();
@@ -295,11 +288,11 @@ public final class Lease {
         final LeaseTerm.Takeover takeover = new LeaseTerm.Takeover(
                 earlier.takeoverNs(),
                 isWatching() ? silenceNs + marginNs() : 0,
-                ofClients.onPrimary(earlier.terms(), rule, installed.capabilities()));
-        rebase(installed.ringId(), startNs, hasPromises() ? Optional.of(takeover) : Optional.empty(), rule);
+                ofClients.onPrimary(earlier.terms(), rule));
+        rebase(installed.ringId(), startNs, Optional.of(takeover), rule);
         final boolean isNew = !restsOnInstalledRing();
-        primary = new PrimaryRing(installed.ringId(), status.members(), rule, hasPromises(), isMajorityEnough);
-        echoes.forget(node -> !primary.hasPromises() || !primary.members().contains(node));
+        primary = new PrimaryRing(installed.ringId(), status.members(), rule, isMajorityEnough);
+        echoes.forget(node -> !primary.members().contains(node));
         final long termEndNs = nowNs + LeaseTerm.reliablePartNs(termNs());
         if (isWatching()) {
             // Otherwise the longer lease of an earlier ring would look like one that runs out.
@@ -362,7 +355,7 @@ public final class Lease {
 
     /** An answer to a question of this process has arrived. */
     void onEcho(final Pulse pulse, final Pulse.Echo echo, final long nowNs) {
-        if (hasPromisedLease() && isOfMember(pulse)) {
+        if (primary != null && isOfMember(pulse)) {
             echoes.onEcho(pulse.sender(), echo, primary, nowNs);
             if (echoes.mayProlongLease()) {
                 recount();
@@ -400,7 +393,6 @@ public final class Lease {
         contributedSilenceNs = settings.silenceNs();
         promises.onContributed(installed.ringId().seq(), promisesByTokens(contributedSilenceNs), nowNs);
         final long stoppedNs = Math.max(Math.max(earlier.takeoverNs(), promises.stoppedNs()), nowNs);
-        final long addedNs = ofClients.addedToTakeoverNs(installed.capabilities(), nowNs);
         if (seniority.equals(Seniority.NONE) && installed.members().size() > 1) {
             seniority = new Seniority(installed.ringId().seq(), nowNs - startedNs);
         }
@@ -410,11 +402,11 @@ public final class Lease {
                 settings.noticeNs(),
                 Math.max(forgottenUntilNs, nowNs) - nowNs,
                 Math.max(forgottenUntilNs + settings.tokenNs(), nowNs) - nowNs,
-                (addedNs == 0 ? stoppedNs : Math.max(stoppedNs, forgottenUntilNs) + addedNs) - nowNs,
+                stoppedNs - nowNs,
                 ofClients.promisedNs(),
                 ofClients.waitNs(nowNs),
                 seniority);
-        out.add(new LeaseEffect.Contribute(installed.ringId(), hasPromises() ? own.before(ownVotes) : ownVotes));
+        out.add(new LeaseEffect.Contribute(installed.ringId(), own.before(ownVotes)));
     }
 
     /**
@@ -433,7 +425,7 @@ public final class Lease {
 
     /** When subscribers must learn that this node may have been excluded, long before it misses the token. */
     private long lapseNs() {
-        if (phase != Phase.SYNCHRONISED || !hasPromisedLease() || !restsOnInstalledRing()) {
+        if (phase != Phase.SYNCHRONISED || !restsOnInstalledRing()) {
             return Deadlines.NONE;
         }
         if (needsEchoes()) {
@@ -449,21 +441,17 @@ public final class Lease {
 
     private boolean hasOutdatedSilence() {
         return phase == Phase.SYNCHRONISED
-                && hasPromises()
                 && (settings.silenceNs() != contributedSilenceNs || settings.patienceNs() < silenceNs);
     }
 
     /** From when on this node needs echoes; {@code Deadlines.NONE} if it needs none. */
     long echoesNeededNs(final long nowNs) {
-        if (regime() == Regime.TOKENS) {
-            return Deadlines.NONE;
-        }
         // A bound node asks because another member may know that the absent one has ended.
         if (isWatching() || isBound(nowNs)) {
             return nowNs;
         }
         // An idle ring holds its token for less than half of the lease.
-        return !hasPromisedLease() || installed.members().size() == 1
+        return primary == null || installed.members().size() == 1
                 ? Deadlines.NONE
                 : Math.max(0, tokens.untilNs()) - tokens.termNs() / 2;
     }
@@ -475,7 +463,7 @@ public final class Lease {
 
     /** Whether a promise keeps this node from contributing to the installed ring. */
     boolean isBound(final long nowNs) {
-        return settings.makesPromises() && isHoldingBack() && nowNs < promises.keptNs();
+        return isHoldingBack() && nowNs < promises.keptNs();
     }
 
     /** Whether the installed ring has a majority, but its quorum decision has not been made yet. */
@@ -522,14 +510,6 @@ public final class Lease {
         return synchronised == null ? 0 : synchronised.seq();
     }
 
-    private boolean hasPromises() {
-        return installed != null && installed.capabilities().has(Capability.PULSES);
-    }
-
-    private boolean hasPromisedLease() {
-        return primary != null && primary.hasPromises();
-    }
-
     /** How long holders of locks may need to stop after the term. */
     private long marginNs() {
         return isWatching() ? LeaseSettings.SILENCE_MARGIN_NS : settings.marginNs();
@@ -539,10 +519,7 @@ public final class Lease {
         return phase;
     }
 
-    Regime regime() {
-        if (!hasPromises()) {
-            return Regime.TOKENS;
-        }
+    private Regime regime() {
         if (isWatching()) {
             return Regime.SILENCE;
         }
@@ -557,8 +534,8 @@ public final class Lease {
      * Whether the tokens of a member with this silence are promises. If they were, a ring that ends before it is
      * synchronised would hold back the next one for {@code consensus}.
      */
-    private boolean promisesByTokens(final long memberSilenceNs) {
-        return memberSilenceNs == 0 || !installed.capabilities().has(Capability.BEACONS);
+    private static boolean promisesByTokens(final long memberSilenceNs) {
+        return memberSilenceNs == 0;
     }
 
     /** Whether this node could contribute to its ring if only the longest promise were on disk. */
@@ -572,9 +549,7 @@ public final class Lease {
 
     /** The silence by which members are judged; 0 if this node has not set it, or its ring does not watch. */
     public long toleratedSilenceNs() {
-        return regime() == Regime.ECHOES || (installed != null && regime() == Regime.TOKENS)
-                ? 0
-                : Math.max(silenceNs, settings.silenceNs());
+        return regime() == Regime.ECHOES ? 0 : Math.max(silenceNs, settings.silenceNs());
     }
 
     /** Whether nodes are excluded for silence. */
@@ -602,6 +577,10 @@ public final class Lease {
     /** The last primary ring, unless a later quorum decision has ended the lease. */
     Optional<PrimaryRing> primary() {
         return Optional.ofNullable(primary);
+    }
+
+    boolean hasRing() {
+        return installed != null;
     }
 
     NodeSet members() {

@@ -12,12 +12,10 @@ import java.util.IntSummaryStatistics;
 /**
  * The last primary ring of this node, on which its lease rests.
  *
- * @param hasPromises whether all members make promises
  * @param isMajorityEnough whether each later primary ring has a majority by {@code rule}. Otherwise it is only known to
  *     share a node with this one
  */
-public record PrimaryRing(
-        RingId ringId, NodeSet members, PrimaryRule rule, boolean hasPromises, boolean isMajorityEnough) {
+public record PrimaryRing(RingId ringId, NodeSet members, PrimaryRule rule, boolean isMajorityEnough) {
 
     /** Whether the next primary ring needs one of these nodes. */
     boolean needsOneOf(final NodeSet nodes) {
@@ -35,6 +33,6 @@ public record PrimaryRing(
     }
 
     PrimaryRing needingAll() {
-        return new PrimaryRing(ringId, members, rule, hasPromises, false);
+        return new PrimaryRing(ringId, members, rule, false);
     }
 }

@@ -54,9 +54,6 @@ public final class Pulses {
 
     /** A pulse has arrived. */
     public void onPulse(final Pulse pulse, final long nowNs, final Effects<Send> out) {
-        if (!lease.settings().makesPromises()) {
-            return;
-        }
         noteOwnPause(nowNs);
         pulse.endedLives().forEach(ended -> lease.onEnded(ended, true));
         if (pulse.body() instanceof Pulse.Question question) {
@@ -87,7 +84,7 @@ public final class Pulses {
         noteOwnPause(nowNs);
         detector.refresh(lease.termNs());
         final long neededNs = lease.echoesNeededNs(nowNs);
-        final boolean mustAsk = nowNs >= neededNs || (questionsOwed > 0 && lease.regime() != Lease.Regime.TOKENS);
+        final boolean mustAsk = nowNs >= neededNs || (questionsOwed > 0 && lease.hasRing());
         if (mustAsk && !isAsking) {
             detector.onAskingBegins(nowNs);
             askNs = nowNs;

@@ -14,7 +14,7 @@ import java.util.Comparator;
  */
 public record Seniority(long ringSeq, long waitedNs) implements Comparable<Seniority> {
 
-    /** Of a process that has only been alone, or whose build says nothing. In an upgrade, those are the older ones. */
+    /** Of a process that has only been alone. */
     public static final Seniority NONE = new Seniority(0, 0);
 
     private static final Comparator<Seniority> OLDEST_FIRST = Comparator.comparing(

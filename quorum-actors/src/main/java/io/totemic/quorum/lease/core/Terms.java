@@ -12,7 +12,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * What a member says about leases when a ring with promises is synchronised. It precedes the member's votes: its length
+ * What a member says about leases when a ring is synchronised. It precedes the member's votes: its length
  * u8, then these fields as u64, little-endian, with times in ns. Readers skip further fields.
  *
  * @param silenceNs the silence after which it wants nodes excluded; 0 for none
@@ -21,8 +21,8 @@ import java.util.Optional;
  * @param forgottenNs for how long promises of its previous process may still last
  * @param forgottenHoldersNs for how long holders that relied on them may still act
  * @param takeoverNs for how long holders on lost nodes may still act
- * @param clientLeaseNs the longest lease of a client for which it will wait, even after a restart; 0 if it is missing
- * @param clientWaitNs the longest such lease that may rely on it now; 0 if it is missing
+ * @param clientLeaseNs the longest lease of a client for which it will wait, even after a restart
+ * @param clientWaitNs the longest such lease that may rely on it now
  */
 public record Terms(
         long silenceNs,
@@ -35,8 +35,7 @@ public record Terms(
         long clientWaitNs,
         Seniority seniority) {
 
-    private static final int BYTES_MIN = 1 + 6 * Long.BYTES;
-    private static final int BYTES = BYTES_MIN + 4 * Long.BYTES;
+    private static final int BYTES = 1 + 10 * Long.BYTES;
 
     /** These terms, followed by the rest of a contribution. */
     public byte[] before(final byte[] votes) {
@@ -73,7 +72,7 @@ public record Terms(
                 time(buffer),
                 time(buffer),
                 time(buffer),
-                new Seniority(buffer.remaining() < Long.BYTES ? 0 : buffer.getLong(), time(buffer))));
+                new Seniority(buffer.getLong(), time(buffer))));
     }
 
     /** What follows the terms in a contribution; nothing if it is malformed. */
@@ -92,10 +91,10 @@ public record Terms(
 
     private static int lengthIn(final byte[] contribution) {
         final int length = contribution.length == 0 ? 0 : Byte.toUnsignedInt(contribution[0]);
-        return length >= BYTES_MIN && length <= contribution.length ? length : 0;
+        return length >= BYTES && length <= contribution.length ? length : 0;
     }
 
     private static long time(final ByteBuffer buffer) {
-        return buffer.remaining() < Long.BYTES ? 0 : Math.max(0, Math.min(buffer.getLong(), Pulse.TIME_MAX_NS));
+        return Math.max(0, Math.min(buffer.getLong(), Pulse.TIME_MAX_NS));
     }
 }

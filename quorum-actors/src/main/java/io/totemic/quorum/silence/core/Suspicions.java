@@ -75,7 +75,7 @@ final class Suspicions {
         }
     }
 
-    /** A ring whose members all understand pulses is installed. */
+    /** A ring is installed. */
     void onInstalled(final RegularConfiguration ring, final ToLongFunction<NodeId> lifeOf, final long nowNs) {
         members = ring.members();
         forgetRestarted(lifeOf);
@@ -90,7 +90,7 @@ final class Suspicions {
         onPeersChanged();
     }
 
-    /** The next process of a node may be of a build without pulses. */
+    /** The next process of a node has not been on a ring with this one. */
     void forgetRestarted(final ToLongFunction<NodeId> lifeOf) {
         for (int i = 0; i < knownLives.length; i++) {
             if (knownLives[i] != lifeOf.applyAsLong(known.get(i))) {

@@ -6,8 +6,6 @@ package io.totemic.quorum.lease.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.PrimaryRule;
@@ -18,8 +16,6 @@ import org.junit.jupiter.api.Test;
 final class ClientLeasesTest {
 
     private static final long LEASE_NS = 5_000_000_000L;
-    private static final Capabilities OLDER =
-            Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()));
     private static final PrimaryRule THREE = new PrimaryRule(
             new TreeMap<>(Map.of(NodeId.of(1), 1, NodeId.of(2), 1, NodeId.of(3), 1)),
             PrimaryRule.QUORATE.tieBreaker(),
@@ -35,7 +31,7 @@ final class ClientLeasesTest {
     }
 
     private static LeaseTerm.ForClients onFreshNode(final Map<NodeId, Terms> ring) {
-        return new ClientLeases(0, 0, 0).onPrimary(ring, THREE, Capabilities.OWN);
+        return new ClientLeases(0, 0, 0).onPrimary(ring, THREE);
     }
 
     @Test
@@ -55,17 +51,5 @@ final class ClientLeasesTest {
 
         assertThat(restarted.waitNs(LEASE_NS - 1)).isEqualTo(LEASE_NS);
         assertThat(restarted.waitNs(LEASE_NS)).isZero();
-    }
-
-    @Test
-    void shouldDelayTheTakeoverOnlyOnTheFirstRingWithAnOlderBuild() {
-        final ClientLeases leases = new ClientLeases(LEASE_NS, 0, 0);
-        leases.onPrimary(ring(LEASE_NS, LEASE_NS), THREE, Capabilities.OWN);
-
-        assertThat(leases.addedToTakeoverNs(Capabilities.OWN, 0)).isZero();
-        assertThat(leases.addedToTakeoverNs(OLDER, 0)).isEqualTo(LEASE_NS);
-        assertThat(leases.onPrimary(ring(LEASE_NS, LEASE_NS, 0), THREE, OLDER).leaseNs())
-                .isZero();
-        assertThat(leases.addedToTakeoverNs(OLDER, 0)).isZero();
     }
 }

@@ -37,8 +37,7 @@ class EchoesTest {
     void shouldLastWhileEnoughPromisesDo(
             final String name, final String needs, final String given, final String until) {
         final NodeSet all = nodes("12345");
-        final PrimaryRing ring =
-                new PrimaryRing(new RingId(NodeId.of(1), 8), all, rule(all), true, needs.equals("majority"));
+        final PrimaryRing ring = new PrimaryRing(new RingId(NodeId.of(1), 8), all, rule(all), needs.equals("majority"));
         final Echoes echoes = new Echoes();
 
         for (final String echo : given.split(" ")) {

@@ -12,11 +12,10 @@ import static io.totemic.quorum.Tables.rule;
 import static io.totemic.quorum.Tables.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.LeaseValue;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -49,7 +48,8 @@ class LeaseTest {
     private Lease lease;
     private FailureDetector detector;
     private Pulses pulses;
-    private RegularConfiguration ring = new RegularConfiguration(new RingId(SELF, 0), NodeSet.EMPTY, NodeSet.EMPTY);
+    private RegularConfiguration ring =
+            new RegularConfiguration(new RingId(SELF, 0), NodeSet.EMPTY, NodeSet.EMPTY, Level.CURRENT);
     private long lastTokenNs = LeaseTerm.PAST_NS;
 
     static Stream<Arguments> transcripts() throws IOException {
@@ -98,8 +98,7 @@ class LeaseTest {
                 settings = settings(Long.parseLong(input[1]), Long.parseLong(input[2]));
                 lease.onSettings(settings, nowNs);
             }
-            case "install" ->
-                install(nodes(input[1]), input.length > 2 ? Capabilities.parse(input[2]) : Capabilities.OWN, nowNs);
+            case "install" -> install(nodes(input[1]), nowNs);
             case "synchronised" -> synchronise(input.length > 1 ? nodes(input[1]) : NodeSet.EMPTY, nowNs);
             case "quorate" -> decide(QuorumVerdict.State.QUORATE, nowNs);
             case "inquorate" -> decide(QuorumVerdict.State.NOT_QUORATE, nowNs);
@@ -136,17 +135,15 @@ class LeaseTest {
         return new LeaseSettings(SELF, 1000 * MS, consensusMs * MS, 1400 * MS, 200 * MS, silenceMs * MS, true, 0);
     }
 
-    private void install(final NodeSet members, final Capabilities capabilities, final long nowNs) {
+    private void install(final NodeSet members, final long nowNs) {
         lease.onLeft(ring.members().minus(members), nowNs);
         ring = new RegularConfiguration(
-                new RingId(SELF, ring.ringId().seq() + 4), members, members.minus(ring.members()), capabilities);
+                new RingId(SELF, ring.ringId().seq() + 4), members, members.minus(ring.members()), Level.CURRENT);
         lastTokenNs = LeaseTerm.PAST_NS;
         if (lease.onInstalled(ring, nowNs)) {
             effects.add("holders continue");
         }
-        if (capabilities.has(Capability.PULSES)) {
-            detector.onInstalled(ring, nowNs);
-        }
+        detector.onInstalled(ring, nowNs);
         lease.onVotes(new byte[0]);
     }
 

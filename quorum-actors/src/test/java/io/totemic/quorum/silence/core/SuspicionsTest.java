@@ -8,6 +8,7 @@ import static io.totemic.quorum.Tables.MS;
 import static io.totemic.quorum.Tables.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
@@ -41,7 +42,9 @@ class SuspicionsTest {
         final Suspicions suspicions = new Suspicions(NodeId.of(1));
         suspicions.configure(900 * MS);
         suspicions.onInstalled(
-                new RegularConfiguration(new RingId(NodeId.of(1), 4), nodes("12"), nodes("2")), NodeId::value, 0);
+                new RegularConfiguration(new RingId(NodeId.of(1), 4), nodes("12"), nodes("2"), Level.CURRENT),
+                NodeId::value,
+                0);
 
         switch (event) {
             case "answer", "question" -> suspicions.onPulse(pulseOf(2), event.equals("answer"), true, atMs * MS);

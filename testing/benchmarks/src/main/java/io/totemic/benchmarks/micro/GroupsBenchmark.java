@@ -8,6 +8,7 @@ import io.totemic.cpg.core.ClosedGroups;
 import io.totemic.cpg.core.CpgEffect;
 import io.totemic.cpg.core.CpgMessage;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -60,7 +61,7 @@ public class GroupsBenchmark {
     /** Has both nodes join, without a window, so that nothing is to be acknowledged. */
     @Setup
     public void join() {
-        final RegularConfiguration configuration = new RegularConfiguration(RING, MEMBERS, MEMBERS);
+        final RegularConfiguration configuration = new RegularConfiguration(RING, MEMBERS, MEMBERS, Level.CURRENT);
         final TreeMap<NodeId, byte[]> lists = new TreeMap<>();
         lists.put(SELF, groups.onConfiguration(configuration, nowNs, effects));
         groups.onSynchronised(

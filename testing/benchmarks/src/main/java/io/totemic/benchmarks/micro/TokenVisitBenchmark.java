@@ -5,8 +5,8 @@
 package io.totemic.benchmarks.micro;
 
 import io.totemic.membership.core.RecoveryPlan;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -81,7 +81,7 @@ public class TokenVisitBenchmark {
                 new LossLimits(5, 2_500, 30, false),
                 0));
         final RecoveryPlan plan =
-                new RecoveryPlan(RING, MEMBERS, RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Capabilities.NONE);
+                new RecoveryPlan(RING, MEMBERS, RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Level.CURRENT);
         holder.onRecover(plan, List.of(), nowNs);
         for (int i = 0; i < VISITS_TO_INSTALL; i++) {
             onToken();

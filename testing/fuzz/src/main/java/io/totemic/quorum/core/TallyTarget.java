@@ -59,7 +59,6 @@ public final class TallyTarget implements FuzzTarget {
                 QuorumCodec.encode(
                         new QuorumMessage.Reconfigure(QuorumMessage.Parameter.NODE_VOTES, NodeId.of(1), 2, 7)),
                 QuorumCodec.encode(new QuorumMessage.WindowExpired(3)),
-                QuorumCodec.encode(new QuorumMessage.ModesChanged(true, false)),
                 QuorumCodec.encode(new QuorumMessage.RosterPledged(2, 40)),
                 QuorumCodec.encode(new QuorumMessage.PledgesOverdue(2, 40)),
                 QuorumCodec.encode(List.of(known, new QuorumMessage.RosterWanted(known.agreed()))));

@@ -4,7 +4,6 @@
  */
 package io.totemic.systemtests.harness;
 
-import io.totemic.protocol.Capabilities;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,9 +27,9 @@ public record Build(String name, List<String> member, boolean isCurrent) {
         member = List.copyOf(member);
     }
 
-    /** The build that runs the scenario, whose members announce these capabilities. */
-    public static Build current(final Capabilities announced) {
-        return new Build("the current build", Ring.child("member", "-Dtotemic.capabilities=" + announced), true);
+    /** The build that runs the scenario. */
+    public static Build current() {
+        return new Build("the current build", Ring.child("member"), true);
     }
 
     /**

@@ -4,13 +4,8 @@
  */
 package io.totemic.systemtests.people;
 
-import io.totemic.membership.FileCondition;
-import io.totemic.membership.FileRingIdStore;
-import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
-import io.totemic.storage.LivesFile;
 import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Namespaces;
@@ -133,9 +128,7 @@ public final class StateUpgradeScenario extends Scenario {
             checkLinks(hosts, site);
             cutHolders(hosts, site, 0);
             for (final int node : NODES) {
-                site.stop(node, END_LIMIT_S);
-                killDuringMigration(site, node, current);
-                start(site, node, current);
+                replace(site, node, current);
                 // The new release also opens a queue, a topic and roles, which must not hold up the deployment.
                 site.await(site.call(node, "NEW"), "ready true, active true");
                 checkLinks(hosts, site);
@@ -256,24 +249,6 @@ public final class StateUpgradeScenario extends Scenario {
 
     private void serve(final Site site, final int node) throws InterruptedException {
         site.process(node).ask("SERVE " + options.httpPort(node), "SAID");
-    }
-
-    /** The ring id is the first file that gets its checksum, unless the other build has written that already. */
-    private void killDuringMigration(final Site site, final int node, final String classPath)
-            throws InterruptedException {
-        final StateFiles files = StateFiles.in(site.stateOf(node));
-        if (FileRingIdStore.fileOf(files, NodeId.of(node)).condition() != FileCondition.UNCHECKED) {
-            return;
-        }
-        site.startApplication(node, classPath);
-        while (site.process(node).isAlive()
-                && FileRingIdStore.fileOf(files, NodeId.of(node)).condition() == FileCondition.UNCHECKED) {
-            Thread.sleep(1);
-        }
-        site.kill(node);
-        report().say(
-                        "node %d was killed with its lives %s",
-                        node, new LivesFile(files, NodeId.of(node)).read().condition());
     }
 
     private void awaitWork(final Site site) throws InterruptedException {

@@ -4,42 +4,30 @@
  */
 package io.totemic.systemtests.sick;
 
-import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.Ring;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.harness.Traffic;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Counts with iptables where the multicast datagrams of a node go, and with which time to live. */
 @Command(
         name = "multicast",
-        description = "Checks group and ttl of multicast data, also after an interface is created again and"
-                + " beside an older build. Needs root, ip and iptables.")
+        description = "Checks group and ttl of multicast data, also after an interface is created again."
+                + " Needs root, ip and iptables.")
 public final class MulticastScenario extends SickScenario {
 
     private static final int NODES = 3;
     private static final String GROUP = "239.255.100.2";
-    private static final String OLDER_GROUP = "239.255.100.3";
     private static final int TTL = 45;
 
-    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "A build without capability 30.")
-    private String commit;
-
-    @Option(
-            names = "--builds",
-            description = "Where that build is made and kept; by default with the files of the nodes.")
-    private Path builds;
-
     /** Bytes that a node has sent to groups. */
-    private record Sent(long toGroup, long toOlderGroup, long otherwise) {}
+    private record Sent(long toGroup, long otherwise) {}
 
     @Override
     protected String title() {
@@ -56,10 +44,7 @@ public final class MulticastScenario extends SickScenario {
                         configuration(hosts, NODES)
                                 .with("totem", "interface {", "mcastaddr: " + GROUP, "ttl: " + TTL, "}")
                                 .with("totemic", "data_destination: multicast"))) {
-            final Build older = Build.of(commit, builds == null ? ring.directory() : builds);
-            for (final String group : List.of(GROUP, OLDER_GROUP)) {
-                hosts.run(1, "iptables -A OUTPUT -p udp -d " + group + " -m ttl --ttl-eq " + TTL + " -j ACCEPT");
-            }
+            hosts.run(1, "iptables -A OUTPUT -p udp -d " + GROUP + " -m ttl --ttl-eq " + TTL + " -j ACCEPT");
             hosts.run(1, "iptables -A OUTPUT -p udp -d 224.0.0.0/4 -j ACCEPT");
             ring.withMembers();
             claimLogged(ring, 1, "Data goes to the multicast group " + GROUP + ", UDP port 5404, with ttl " + TTL);
@@ -70,16 +55,6 @@ public final class MulticastScenario extends SickScenario {
             claimOnlyTheGroup(hosts, ring);
 
             ring.stop(3, 30);
-            ring.startMember(3, List.of(), older.member(), List.of());
-            final Sent mixed = send(hosts, ring);
-            claimLogged(ring, 1, "Node 3 runs an older build, so data goes to the multicast group " + OLDER_GROUP);
-            report().claim(
-                            mixed.toOlderGroup() > 0 && mixed.toGroup() == 0 && mixed.otherwise() == 0,
-                            "beside %s, data goes to its group: %s",
-                            commit,
-                            mixed);
-
-            ring.stop(3, 30);
             ring.startMember(3);
             claimOnlyTheGroup(hosts, ring);
         }
@@ -88,7 +63,7 @@ public final class MulticastScenario extends SickScenario {
     private void claimOnlyTheGroup(final Namespaces hosts, final Ring ring) throws Exception {
         final Sent sent = send(hosts, ring);
         report().claim(
-                        sent.toGroup() > 0 && sent.toOlderGroup() == 0 && sent.otherwise() == 0,
+                        sent.toGroup() > 0 && sent.otherwise() == 0,
                         "all goes to the group of the file, with its ttl: %s",
                         sent);
         report().claim(
@@ -115,7 +90,7 @@ public final class MulticastScenario extends SickScenario {
                 .filter(line -> line.contains("ACCEPT") && !line.startsWith("Chain"))
                 .map(line -> Long.valueOf(line.strip().split(" +")[1]))
                 .toList();
-        return new Sent(bytes.get(0), bytes.get(1), bytes.get(2));
+        return new Sent(bytes.get(0), bytes.get(1));
     }
 
     private static String output(final Namespaces hosts, final Ring ring, final String command)

@@ -4,7 +4,6 @@
  */
 package io.totemic.totem.keys.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.KeyStatus;
@@ -105,7 +104,7 @@ public final class EncryptionAgreement implements KeyCore {
         // A node that encrypts and is no member would be heard without hearing, and disturb this ring for ever.
         out.add(new KeyEffect.Mix(ring.members()));
         out.add(new KeyEffect.Close(configured.minus(ring.members())));
-        told = isCapable() ? own : Offered.NOTHING;
+        told = own;
         out.add(new KeyEffect.Contribute(
                 ring.ringId(), told.equals(Offered.NOTHING) ? new byte[0] : KeyCodec.encode(told)));
     }
@@ -201,13 +200,9 @@ public final class EncryptionAgreement implements KeyCore {
     }
 
     private void tell(final Effects<KeyEffect> out) {
-        if (isSynchronised && isCapable() && !own.equals(told)) {
+        if (isSynchronised && !own.equals(told)) {
             told = own;
             out.add(new KeyEffect.Submit(KeyCodec.encode(own), Guarantee.AGREED));
         }
-    }
-
-    private boolean isCapable() {
-        return ring.capabilities().has(Capability.BUSY_NETWORKS);
     }
 }

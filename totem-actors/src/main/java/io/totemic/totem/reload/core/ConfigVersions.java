@@ -4,7 +4,6 @@
  */
 package io.totemic.totem.reload.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RegularConfiguration;
 import java.nio.ByteBuffer;
@@ -27,7 +26,7 @@ public final class ConfigVersions {
 
     private final TreeMap<NodeId, Long> versions = new TreeMap<>();
     private long own;
-    private boolean isPossible;
+    private boolean hasRing;
     private boolean hasMetOthers;
     private boolean isFirstMeeting;
     private long highest;
@@ -39,7 +38,7 @@ public final class ConfigVersions {
 
     /** A ring was synchronised. Returns what to tell its members. */
     public Optional<byte[]> onRing(final RegularConfiguration ring) {
-        isPossible = ring.capabilities().has(Capability.CONFIG_VERSIONS);
+        hasRing = true;
         isFirstMeeting = !hasMetOthers;
         hasMetOthers |= ring.members().size() > 1;
         ring.joined().forEach(node -> versions.put(node, 0L));
@@ -51,7 +50,7 @@ public final class ConfigVersions {
     public Optional<byte[]> onReloaded(final long version) {
         final boolean isChanged = version != own;
         own = version;
-        return isChanged ? message(false) : Optional.empty();
+        return isChanged && hasRing ? message(false) : Optional.empty();
     }
 
     private Optional<byte[]> message(final boolean isForRing) {
@@ -60,7 +59,7 @@ public final class ConfigVersions {
                 .put(TYPE)
                 .put((byte) (isForRing ? 1 : 0))
                 .putLong(own);
-        return isPossible ? Optional.of(bytes.array()) : Optional.empty();
+        return Optional.of(bytes.array());
     }
 
     /** Takes a message of the service. Returns false if it is about something else. */

@@ -4,8 +4,6 @@
  */
 package io.totemic.totem.reload.core;
 
-import io.totemic.config.ConfigEdition;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
@@ -160,7 +158,7 @@ public final class ReloadAgreement {
      * @param proposal what they are to change to instead of their files; empty for the files
      */
     public void onWanted(final int ticket, final String proposal, final Effects<ReloadEffect> out) {
-        final ReloadResult obstacle = isSuspended ? new ReloadResult.TryAgain(FORMING) : obstacle(proposal);
+        final ReloadResult obstacle = isSuspended ? new ReloadResult.TryAgain(FORMING) : obstacle();
         if (obstacle == null) {
             submit(new ReloadMessage.Request(ticket, proposal), Guarantee.AGREED, out);
         } else {
@@ -200,7 +198,7 @@ public final class ReloadAgreement {
             final ReloadMessage.Request request,
             final long nowNs,
             final Effects<ReloadEffect> out) {
-        final ReloadResult obstacle = obstacle(request.proposal());
+        final ReloadResult obstacle = obstacle();
         if (obstacle != null) {
             answer(sender, request.ticket(), obstacle, out);
             return;
@@ -221,12 +219,9 @@ public final class ReloadAgreement {
     }
 
     /** Why no reload can begin at this place in the order; null if it can. */
-    private ReloadResult obstacle(final String proposal) {
+    private ReloadResult obstacle() {
         if (!isSynchronised) {
             return new ReloadResult.TryAgain(FORMING);
-        }
-        if (!configuration.capabilities().has(proposal.isEmpty() ? Capability.RELOAD : Capability.ROSTERS)) {
-            return new ReloadResult.Refused(List.of("a member runs a build that cannot reload its configuration"));
         }
         return round == null
                 ? null
@@ -255,38 +250,9 @@ public final class ReloadAgreement {
         }
     }
 
-    private ReloadMessage.Report report(final ReloadId reload, final Reading reading) {
-        if (reading instanceof Reading.Ready ready
-                && ready.turnsEncryptionOn()
-                && !configuration.capabilities().has(Capability.BUSY_NETWORKS)) {
-            return new ReloadMessage.Report(
-                    reload,
-                    "a member runs a build that cannot turn encryption on while it runs: upgrade it first, or stop all"
-                            + " nodes before you start any",
-                    "");
-        }
-        if (reading instanceof Reading.Ready ready
-                && !configuration.capabilities().has(Capability.ROSTERS)) {
-            return new ReloadMessage.Report(
-                    reload,
-                    ready.isSharedChanged()
-                            ? "a member runs a build that cannot change nodes, votes and timers while it runs"
-                            : "",
-                    "");
-        }
+    private static ReloadMessage.Report report(final ReloadId reload, final Reading reading) {
         return new ReloadMessage.Report(
-                reload, refusalOf(reading), reading instanceof Reading.Ready ready ? comparable(ready.shared()) : "");
-    }
-
-    /** Without the lines that a member's build would never report. */
-    private String comparable(final String shared) {
-        return configuration.capabilities().has(Capability.REDUNDANT_LINKS)
-                ? shared
-                : String.join(
-                        "\n",
-                        shared.lines()
-                                .filter(line -> !line.startsWith(ConfigEdition.SHARED_LINKS))
-                                .toList());
+                reload, refusalOf(reading), reading instanceof Reading.Ready ready ? ready.shared() : "");
     }
 
     private static String refusalOf(final Reading reading) {

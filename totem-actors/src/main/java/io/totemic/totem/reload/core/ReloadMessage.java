@@ -22,7 +22,7 @@ sealed interface ReloadMessage {
      * The sender has read its file.
      *
      * @param refusal why it cannot change to it; empty if it can
-     * @param shared settings that must be equal on all nodes; empty from builds that do not send them
+     * @param shared settings that must be equal on all nodes; empty in a refusal
      */
     record Report(ReloadId reload, String refusal, String shared) implements ReloadMessage {}
 

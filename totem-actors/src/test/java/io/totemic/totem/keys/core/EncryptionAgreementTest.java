@@ -6,9 +6,9 @@ package io.totemic.totem.keys.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.KeyStatus.MemberKeys;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -53,8 +53,8 @@ final class EncryptionAgreementTest {
         }
     }
 
-    private void form(final Capabilities capabilities, final byte[] ofTwo) {
-        core.onRing(new RegularConfiguration(new RingId(ONE, 4), BOTH, BOTH, capabilities), out);
+    private void form(final byte[] ofTwo) {
+        core.onRing(new RegularConfiguration(new RingId(ONE, 4), BOTH, BOTH, Level.CURRENT), out);
         final KeyEffect.Contribute own =
                 (KeyEffect.Contribute) out.asList().get(out.asList().size() - 1);
         core.onSynchronised(new TreeMap<>(Map.of(ONE, own.contribution(), TWO, ofTwo)), out);
@@ -73,7 +73,7 @@ final class EncryptionAgreementTest {
 
     @Test
     void shouldAcceptThenSealThenRefuse() {
-        form(Capabilities.OWN, new byte[0]);
+        form(new byte[0]);
         offer(false);
         twoSays(new Offered(KEY, 1, false));
         assertThat(seen).contains(new KeyEffect.Invite(NodeSet.of(TWO), KEY));
@@ -91,7 +91,7 @@ final class EncryptionAgreementTest {
 
     @Test
     void shouldNotSealWhileAMemberHasNoKeyOrAnotherKeyOrCipher() {
-        form(Capabilities.OWN, new byte[0]);
+        form(new byte[0]);
         offer(true);
         twoSays(new Offered(0xbb, 1, true));
         twoSays(new Offered(KEY, 2, true));
@@ -101,13 +101,13 @@ final class EncryptionAgreementTest {
 
     @Test
     void shouldNotSealWhileARingIsFormedAndGoOnWithTheNext() {
-        form(Capabilities.OWN, new byte[0]);
+        form(new byte[0]);
         offer(true);
         core.onSuspended();
         twoSays(WANTED);
         assertThat(core.status().isEncrypted()).isFalse();
 
-        form(Capabilities.OWN, KeyCodec.encode(SEALING));
+        form(KeyCodec.encode(SEALING));
 
         assertThat(seen).containsSubsequence(new KeyEffect.Activate(KEY), new KeyEffect.RefuseUnencrypted());
     }
@@ -115,7 +115,7 @@ final class EncryptionAgreementTest {
     @Test
     void shouldFollowOnlyAPeerThatSealsWithTheOfferedKey() {
         offer(false);
-        form(Capabilities.OWN, KeyCodec.encode(new Offered(KEY, 1, false)));
+        form(KeyCodec.encode(new Offered(KEY, 1, false)));
         seen.clear();
         core.onPeerReported(NodeId.of(3), KeyState.NONE, out);
         assertThat(out.isEmpty()).isTrue();
@@ -128,22 +128,11 @@ final class EncryptionAgreementTest {
 
     @Test
     void shouldNotSealWithAKeyThatWasWithdrawn() {
-        form(Capabilities.OWN, new byte[0]);
+        form(new byte[0]);
         offer(true);
         agreement.onWithdraw(out);
         twoSays(WANTED);
 
         assertThat(core.status().isEncrypted()).isFalse();
-    }
-
-    @Test
-    void shouldTellNothingToARingWithoutTheCapability() {
-        offer(false);
-        form(Capabilities.NONE, new byte[0]);
-        offer(true);
-
-        assertThat(seen)
-                .noneMatch(KeyEffect.Submit.class::isInstance)
-                .noneMatch(effect -> effect instanceof KeyEffect.Contribute told && told.contribution().length > 0);
     }
 }

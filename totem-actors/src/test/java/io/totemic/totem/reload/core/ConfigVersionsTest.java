@@ -6,7 +6,7 @@ package io.totemic.totem.reload.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -19,7 +19,7 @@ final class ConfigVersionsTest {
     private static final NodeSet ALONE = NodeSet.of(NodeId.of(1));
 
     private static RegularConfiguration ring(final NodeSet members) {
-        return new RegularConfiguration(new RingId(members.lowest(), 4), members, members, Capabilities.OWN);
+        return new RegularConfiguration(new RingId(members.lowest(), 4), members, members, Level.CURRENT);
     }
 
     private static OptionalLong meet(final ConfigVersions own, final long otherVersion) {

@@ -6,11 +6,10 @@ package io.totemic.totem.reload.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -130,14 +129,14 @@ class ReloadAgreementTest {
         }
     }
 
-    private void form(final Capabilities capabilities, final NodeId... together) {
+    private void form(final NodeId... together) {
         final NodeSet members = NodeSet.of(together);
         ringSeq += 4;
         final RingId ringId = new RingId(members.lowest(), ringSeq);
         for (final NodeId member : members) {
             final Node node = nodes.get(member);
             node.core.onSuspended();
-            node.core.onRegular(new RegularConfiguration(ringId, members, members, capabilities), node.effects);
+            node.core.onRegular(new RegularConfiguration(ringId, members, members, Level.CURRENT), node.effects);
             node.apply();
         }
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
@@ -146,10 +145,6 @@ class ReloadAgreementTest {
             nodes.get(member).core.onSynchronised(contributions, nodes.get(member).effects);
             nodes.get(member).apply();
         }
-    }
-
-    private void form(final NodeId... together) {
-        form(Capabilities.OWN, together);
     }
 
     /** The ring has ended, and these of its members stay together. */
@@ -221,22 +216,6 @@ class ReloadAgreementTest {
                 .containsExactly(new ReloadResult.Refused(List.of(
                         "node 3: its file has 'totem.token: 2000', that of node 1 does not",
                         "node 1: its file has 'totem.token: 1000', that of node 3 does not")));
-    }
-
-    @Test
-    void shouldRefuseToChangeSharedSettingsBesideBuildsThatCannot() {
-        form(Capabilities.NONE.plus(Capability.RELOAD.number()), ONE, TWO, THREE);
-
-        node(ONE).want(1);
-        deliver();
-        node(ONE).readShared("totem.token: 2000");
-        node(TWO).read("");
-        node(THREE).read("");
-        deliver();
-
-        assertThat(node(ONE).answers)
-                .containsExactly(new ReloadResult.Refused(List.of("node 1: a member runs a build that cannot change"
-                        + " nodes, votes and timers while it runs")));
     }
 
     @Test
@@ -377,7 +356,10 @@ class ReloadAgreementTest {
         deliver(ONE, TWO);
         form(ONE, TWO, THREE);
 
-        node(THREE).core.onRegular(new RegularConfiguration(new RingId(THREE, 99), ALL, ALL), node(THREE).effects);
+        node(THREE)
+                .core
+                .onRegular(
+                        new RegularConfiguration(new RingId(THREE, 99), ALL, ALL, Level.CURRENT), node(THREE).effects);
         node(THREE).read("");
 
         assertThat(node(THREE).done).isEmpty();
@@ -428,31 +410,15 @@ class ReloadAgreementTest {
     }
 
     @Test
-    void shouldCompareLinksOnlyIfAllBuildsReportThem() {
-        final Capabilities earlier =
-                Capabilities.NONE.plus(Capability.RELOAD.number()).plus(Capability.ROSTERS.number());
-        for (final Capabilities common : List.of(Capabilities.OWN, earlier)) {
-            form(common, ONE, TWO);
-            node(ONE).want(1);
-            deliver();
-            node(ONE).readShared("link.1.mcastport: 5406\ntotem.token: 1000");
-            node(TWO).readShared("totem.token: 1000");
-            deliver();
-        }
-
-        assertThat(node(ONE).answers).hasExactlyElementsOfTypes(ReloadResult.Refused.class, ReloadResult.Made.class);
-    }
-
-    @Test
-    void shouldRefuseWhileAMemberRunsAnOlderBuild() {
-        form(Capabilities.NONE, ONE, TWO, THREE);
-
+    void shouldRefuseFilesWhoseLinksDiffer() {
+        form(ONE, TWO);
         node(ONE).want(1);
+        deliver();
+        node(ONE).readShared("link.1.mcastport: 5406\ntotem.token: 1000");
+        node(TWO).readShared("totem.token: 1000");
+        deliver();
 
-        assertThat(order).isEmpty();
-        assertThat(node(ONE).answers)
-                .containsExactly(new ReloadResult.Refused(
-                        List.of("a member runs a build that cannot reload its configuration")));
+        assertThat(node(ONE).answers).hasExactlyElementsOfTypes(ReloadResult.Refused.class);
     }
 
     @Test
