@@ -28,8 +28,8 @@
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- Only the types for nodes mention these, and totemic-node brings them. -->
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-quorum-actors</artifactId><optional>true</optional></dependency>
-    <dependency><groupId>io.totemic</groupId><artifactId>totemic-cpg-actors</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.totemic</groupId><artifactId>totemic-config</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_2.13</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-serialization-jackson_2.13</artifactId><optional>true</optional></dependency>
   </dependencies>
 </project>

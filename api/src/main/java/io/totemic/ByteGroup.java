@@ -5,17 +5,15 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.cpg.Cpg;
-import io.totemic.cpg.SendLine;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
+import io.totemic.protocol.group.Window;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -29,18 +27,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 public final class ByteGroup {
 
     private final String name;
-    private final GroupMember self;
-    private final ActorRef<Cpg.Command> cpg;
-    private final SendLine sends;
     private final GroupPort port;
 
     @InternalApi
     public ByteGroup(final String name, final GroupPort port) {
         this.name = name;
         this.port = port;
-        self = port.self();
-        sends = port.sends();
-        cpg = sends.cpg();
     }
 
     /** Name of the group. */
@@ -50,7 +42,7 @@ public final class ByteGroup {
 
     /** This member. */
     public GroupMember self() {
-        return self;
+        return port.self();
     }
 
     /** Sends a message with the agreed guarantee; see {@link #multicast(byte[], SendOptions)}. */
@@ -67,12 +59,7 @@ public final class ByteGroup {
      *     other message of this member is accepted
      */
     public CompletionStage<SendResult> multicast(final byte[] payload, final SendOptions options) {
-        Objects.requireNonNull(payload, "payload");
-        // Any other multicast is answered when it is taken from the line, or when that is closed.
-        final CompletableFuture<SendResult> result =
-                options.isDeliveryAwaited() ? port.futures().failingAtEnd() : new CompletableFuture<>();
-        sends.send(new Cpg.Multicast(self, options, payload, result));
-        return result;
+        return port.multicast(payload, options);
     }
 
     /**
@@ -95,7 +82,7 @@ public final class ByteGroup {
 
     /** Acknowledges several processed events by the sum of their {@link #windowBytesOf(MemberEvent)}. */
     public void consumed(final long bytes) {
-        cpg.tell(new Cpg.Consumed(self, bytes));
+        port.consumed(bytes);
     }
 
     /**
@@ -103,7 +90,7 @@ public final class ByteGroup {
      * of the order.
      */
     public static long windowBytesOf(final MemberEvent event) {
-        return event instanceof MemberEvent.FlowControl ? 0 : Cpg.bytesOf(event);
+        return event instanceof MemberEvent.FlowControl ? 0 : Window.bytesOf(event);
     }
 
     /**
@@ -111,16 +98,12 @@ public final class ByteGroup {
      * accepted now. Other senders may use up the capacity first.
      */
     public CompletionStage<Done> whenOpen() {
-        final CompletableFuture<Done> open = port.futures().doneAtEnd();
-        cpg.tell(new Cpg.AwaitCapacity(self, open));
-        return open;
+        return port.whenOpen();
     }
 
     /** Leaves the group. Completes when the leave has been delivered on this node. */
     public CompletionStage<Done> leave() {
-        final CompletableFuture<Done> left = port.futures().doneAtEnd();
-        cpg.tell(new Cpg.Leave(self, left));
-        return left;
+        return port.leave();
     }
 
     @InternalApi

@@ -5,77 +5,55 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.cpg.Cpg;
-import io.totemic.cpg.SendLine;
-import io.totemic.cpg.core.Lag;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
-/** What services and the server for C programs can do as members of a group, beside what applications can. */
+/**
+ * The way from a member of a group to the group service of its node. Methods without a comment are described in
+ * {@link ByteGroup}; the others are for services and for the server of C programs.
+ */
 @InternalApi
-public record GroupPort(GroupMember self, SendLine sends, Futures futures) {
+public interface GroupPort {
 
-    /** Makes futures that do not outlast their node. */
-    public interface Futures {
-        /** A future that fails if the node ends before it is completed. */
-        <T> CompletableFuture<T> failingAtEnd();
+    GroupMember self();
 
-        /** A future that the end of the node completes too. */
-        CompletableFuture<Done> doneAtEnd();
-    }
+    CompletionStage<SendResult> multicast(byte[] payload, SendOptions options);
 
-    /** See {@link Cpg.MulticastInOrder}. A member whose messages are not ordinary must watch gaps. */
-    public void multicastInOrder(
-            final List<byte[]> payloads,
-            final SendOptions options,
-            final Dispatch dispatch,
-            final Consumer<SentInOrder> onSent) {
-        if (options.isDeliveryAwaited()) {
-            throw new IllegalArgumentException("the delivery of messages that are sent in order cannot be awaited");
-        }
-        payloads.forEach(payload -> Objects.requireNonNull(payload, "payload"));
-        sends.send(new Cpg.MulticastInOrder(self, options, dispatch, payloads, onSent));
-    }
+    /** A member whose messages are not ordinary must watch gaps. */
+    void multicastInOrder(List<byte[]> payloads, SendOptions options, Dispatch dispatch, Consumer<SentInOrder> onSent);
+
+    void consumed(long bytes);
+
+    CompletionStage<Done> whenOpen();
+
+    CompletionStage<Done> leave();
 
     /**
      * Calls the client after the listener has been sent all that this node has received so far; with nothing if the
      * ring changes or the listener's window is full. The client runs on the ring loop, and must only pass that on.
      */
-    public void fence(final Consumer<Optional<ReadFence>> client) {
-        sends.cpg().tell(new Cpg.Fence(self, client));
-    }
+    void fence(Consumer<Optional<ReadFence>> client);
 
-    /** See {@link Cpg.MulticastOnCredit}. */
-    public void multicastOnCredit(final List<byte[]> payloads, final Runnable receipt) {
-        sends.send(new Cpg.MulticastOnCredit(self, payloads, receipt));
-    }
+    /** Sends agreed messages that wait for capacity instead of being refused. The sender bounds what waits. */
+    void multicastOnCredit(List<byte[]> payloads, Runnable receipt);
 
-    /** See {@link Cpg.MulticastPart}. */
-    public CompletionStage<SendResult> multicastPart(final Payload part) {
-        final CompletableFuture<SendResult> result = futures.failingAtEnd();
-        sends.cpg().tell(new Cpg.MulticastPart(self, part, result));
-        return result;
-    }
+    /** Sends the next part of a long message that the member does not have in one piece. */
+    CompletionStage<SendResult> multicastPart(Payload part);
 
-    /** See {@link Cpg.AbandonParts}. */
-    public void abandonParts() {
-        sends.cpg().tell(new Cpg.AbandonParts(self));
-    }
+    /** Gives up the message whose parts are being sent. */
+    void abandonParts();
 
     /** Says how far the member is behind with events that it has acknowledged but still keeps. */
-    public void lagging(final Lag lag) {
-        sends.cpg().tell(new Cpg.Lagging(self, lag));
-    }
+    void lagging(Lag lag);
 }

@@ -24,8 +24,6 @@ public interface NodeLifecycle {
 
     CompletionStage<Done> start(TotemicSettings settings);
 
-    CompletionStage<Done> start(TotemicSettings settings, Instrumentation instrumentation);
-
     boolean isStarted();
 
     CompletionStage<Done> leave();

@@ -255,7 +255,8 @@ public final class Totemic implements Extension, TotemicNode {
         return node.services();
     }
 
-    NodeLifecycle lifecycle() {
+    @InternalApi
+    public NodeLifecycle lifecycle() {
         return lifecycle;
     }
 }

@@ -5,7 +5,7 @@
 package io.totemic.replicated;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.cpg.core.CpgMessage;
+import io.totemic.protocol.group.GroupMember;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
@@ -36,7 +36,7 @@ public record StateKind(String label, String noun, String prefix) {
             throw new IllegalArgumentException("the name of the " + noun + " has half of a surrogate pair, which cannot"
                     + " be sent: cut names between code points");
         }
-        final int bytesMax = CpgMessage.GROUP_NAME_MAX_BYTES - prefix.length();
+        final int bytesMax = GroupMember.GROUP_NAME_MAX_BYTES - prefix.length();
         if (name.getBytes(StandardCharsets.UTF_8).length > bytesMax) {
             throw new IllegalArgumentException(
                     "the name of the " + noun + " is too long: use at most " + bytesMax + " bytes of UTF-8");

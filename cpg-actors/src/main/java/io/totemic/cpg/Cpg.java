@@ -4,13 +4,12 @@
  */
 package io.totemic.cpg;
 
-import io.totemic.cpg.core.Lag;
-import io.totemic.cpg.core.Subscription;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
 import io.totemic.protocol.group.Payload;
@@ -135,7 +134,7 @@ public final class Cpg {
      */
     public record AwaitCapacity(GroupMember member, CompletableFuture<Done> open) implements Command {}
 
-    /** The member has consumed {@code bytes} of its events, as {@link #bytesOf} counts them. */
+    /** The member has consumed {@code bytes} of its events, as {@code Window} counts them. */
     public record Consumed(GroupMember member, long bytes) implements Command {}
 
     /**
@@ -167,9 +166,4 @@ public final class Cpg {
     record OwnerEnded(ActorRef<?> owner) implements Command {}
 
     record LookAfterStalled() implements Command {}
-
-    /** Bytes that an event counts in the window of a listener. */
-    public static long bytesOf(final MemberEvent event) {
-        return Subscription.bytesOf(event);
-    }
 }

@@ -7,7 +7,6 @@ package io.totemic.cpg;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.cpg.core.CpgMessage;
-import io.totemic.cpg.core.Lag;
 import io.totemic.cpg.core.SentBytes;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Dispatch;
@@ -24,6 +23,7 @@ import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.Position;

@@ -6,11 +6,11 @@ package io.totemic.daemon;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.Instrumentation;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.daemon.notify.NotifydCommand;
 import io.totemic.journal.NodeEvent;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.PrintWriter;

@@ -4,7 +4,6 @@
  */
 package io.totemic.calls;
 
-import io.totemic.GroupPort;
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -13,15 +12,15 @@ import org.apache.pekko.Done;
 
 /** Makes futures that do not outlast their node. */
 @InternalApi
-public record NodeFutures(ApplicationSide application, NodeUsers users) implements GroupPort.Futures {
+public record NodeFutures(ApplicationSide application, NodeUsers users) {
 
-    @Override
+    /** A future that fails if the node ends before it is completed. */
     public <T> CompletableFuture<T> failingAtEnd() {
         return untilEnd(
                 future -> future.completeExceptionally(new IllegalStateException(ServiceEnd.NODE_ENDED.explanation())));
     }
 
-    @Override
+    /** A future that the end of the node completes too. */
     public CompletableFuture<Done> doneAtEnd() {
         return untilEnd(future -> future.complete(Done.getInstance()));
     }

@@ -8,7 +8,6 @@ import io.totemic.ByteGroup;
 import io.totemic.ClusterView;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
-import io.totemic.GroupPort;
 import io.totemic.Keys;
 import io.totemic.PayloadCodec;
 import io.totemic.PayloadType;
@@ -180,7 +179,7 @@ public final class NodeFacade implements TotemicNode {
                         .thenCombine(
                                 protocolActors,
                                 (member, started) ->
-                                        new ByteGroup(group, new GroupPort(member, started.sends(), futures))),
+                                        new ByteGroup(group, new CpgPort(member, started.sends(), futures))),
                 ByteGroup::leave);
     }
 

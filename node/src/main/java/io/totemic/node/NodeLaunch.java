@@ -4,7 +4,6 @@
  */
 package io.totemic.node;
 
-import io.totemic.Instrumentation;
 import io.totemic.TotemicSettings;
 import io.totemic.aeron.AeronLinkSettings;
 import io.totemic.aeron.AeronTransport;

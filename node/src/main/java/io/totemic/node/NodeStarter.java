@@ -7,10 +7,8 @@ package io.totemic.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Instrumentation;
 import io.totemic.NamePrefix;
 import io.totemic.NodeLifecycle;
-import io.totemic.NodeProbe;
 import io.totemic.TotemicNode;
 import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
@@ -24,6 +22,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
+import io.totemic.spi.NodeProbe;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.NoStateDirectoryException;
@@ -195,8 +194,7 @@ public final class NodeStarter implements NodeLifecycle {
                                 : new RunningSettings(node, settings.cluster(), cluster, blocking())));
     }
 
-    @Override
-    public CompletionStage<Done> start(final TotemicSettings settings, final Instrumentation instrumentation) {
+    CompletionStage<Done> start(final TotemicSettings settings, final Instrumentation instrumentation) {
         if (isGiven) {
             return protocolActors.thenApply(started -> Done.getInstance());
         }

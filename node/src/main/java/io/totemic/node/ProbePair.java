@@ -4,7 +4,6 @@
  */
 package io.totemic.node;
 
-import io.totemic.NodeProbe;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.protocol.Configuration;
 import io.totemic.protocol.NodeId;
@@ -13,6 +12,7 @@ import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.spi.NodeProbe;
 import io.totemic.totem.RingProbe;
 import io.totemic.totem.loop.Pause;
 import io.totemic.totem.reload.core.Reading;

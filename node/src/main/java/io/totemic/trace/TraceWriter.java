@@ -4,7 +4,6 @@
  */
 package io.totemic.trace;
 
-import io.totemic.NodeProbe;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.protocol.Configuration;
@@ -15,6 +14,7 @@ import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.spi.NodeProbe;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.RandomAccessFile;

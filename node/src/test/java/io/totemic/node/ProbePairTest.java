@@ -6,7 +6,7 @@ package io.totemic.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.NodeProbe;
+import io.totemic.spi.NodeProbe;
 import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.cpg.Cpg;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
+import io.totemic.protocol.group.Window;
 import io.totemic.simulation.check.MemberLog;
 import io.totemic.simulation.check.MessageId;
 import io.totemic.simulation.check.Trace;
@@ -66,7 +66,7 @@ final class MemberRecorder extends AbstractBehavior<Object> {
                         position.seq(),
                         around.scheduling().nowNs()),
                 new Position(ring, position.seq(), position.index()));
-        intake.onTold(Cpg.bytesOf(delivered));
+        intake.onTold(Window.bytesOf(delivered));
         return this;
     }
 
@@ -100,7 +100,7 @@ final class MemberRecorder extends AbstractBehavior<Object> {
         if (isFirst) {
             log.received(received(configuration, ring, nowNs));
         }
-        intake.onTold(Cpg.bytesOf(changed));
+        intake.onTold(Window.bytesOf(changed));
         return this;
     }
 

@@ -6,7 +6,9 @@ package io.totemic.cpg.core;
 
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.group.CpgSettings;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Window;
 import java.util.Collection;
 
 /**
@@ -40,7 +42,7 @@ final class Backlog {
 
     /** Another event waits for a member. */
     void onWaiting(final MemberEvent event, final Collection<LocalMember> locals, final Effects<CpgEffect> out) {
-        bytes += Subscription.bytesOf(event);
+        bytes += Window.bytesOf(event);
         if (bytes > settings.backlogOfRingBytes()) {
             throttleRing(locals, out);
         }
@@ -67,7 +69,7 @@ final class Backlog {
 
     /** An event no longer waits. {@link #onShrunk} is called after the last one. */
     void onTaken(final MemberEvent event) {
-        bytes -= Subscription.bytesOf(event);
+        bytes -= Window.bytesOf(event);
     }
 
     /** A member is evicted. */

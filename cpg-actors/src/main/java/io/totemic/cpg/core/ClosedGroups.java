@@ -19,6 +19,7 @@ import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.Position;

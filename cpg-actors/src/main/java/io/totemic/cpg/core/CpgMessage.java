@@ -5,6 +5,8 @@
 package io.totemic.cpg.core;
 
 import io.totemic.protocol.group.ChangeReason;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.totem.core.DeliveredMessage;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -67,9 +69,6 @@ public record CpgMessage(int function, int number, byte[] content) {
 
     /** Maximum number of bytes in a chunk besides its part of the payload. */
     static final int CHUNK_OVERHEAD_BYTES = HEADER_BYTES + FIRST_CHUNK_HEADER_BYTES;
-
-    /** Maximum length of a group name in bytes of UTF-8. */
-    public static final int GROUP_NAME_MAX_BYTES = 128;
 
     /** A JOIN. */
     public static byte[] join(final int number, final String group) {
@@ -173,7 +172,7 @@ public record CpgMessage(int function, int number, byte[] content) {
         final int contentBytes = length - HEADER_BYTES;
         return switch (bytes[offset]) {
             case CHUNK -> isChunkSane(bytes, offset + HEADER_BYTES, contentBytes);
-            case JOIN -> contentBytes >= 1 && contentBytes <= GROUP_NAME_MAX_BYTES;
+            case JOIN -> contentBytes >= 1 && contentBytes <= GroupMember.GROUP_NAME_MAX_BYTES;
             case LEAVE, LAG -> contentBytes == 1;
             case MULTICAST -> true;
             default -> false;
@@ -282,7 +281,9 @@ public record CpgMessage(int function, int number, byte[] content) {
         int at = 0;
         while (at < bytes.length) {
             final int length = buffer.getByte(at) & 0xFF;
-            if (length == 0 || length > GROUP_NAME_MAX_BYTES || bytes.length - at < 1 + length + Integer.BYTES) {
+            if (length == 0
+                    || length > GroupMember.GROUP_NAME_MAX_BYTES
+                    || bytes.length - at < 1 + length + Integer.BYTES) {
                 break;
             }
             final String group = new String(bytes, at + 1, length, StandardCharsets.UTF_8);

@@ -40,8 +40,8 @@ final class LocalMembers {
             return Optional.of("group name has half of a surrogate pair, which cannot be sent");
         }
         final int nameBytes = group.getBytes(StandardCharsets.UTF_8).length;
-        if (nameBytes < 1 || nameBytes > CpgMessage.GROUP_NAME_MAX_BYTES) {
-            return Optional.of("group name is " + nameBytes + " bytes, must be 1.." + CpgMessage.GROUP_NAME_MAX_BYTES);
+        if (nameBytes < 1 || nameBytes > GroupMember.GROUP_NAME_MAX_BYTES) {
+            return Optional.of("group name is " + nameBytes + " bytes, must be 1.." + GroupMember.GROUP_NAME_MAX_BYTES);
         }
         final int grown = joinListBytes + joinListBytesOf(group);
         return grown > JOIN_LIST_MAX_BYTES

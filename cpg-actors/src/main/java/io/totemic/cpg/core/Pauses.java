@@ -5,6 +5,7 @@
 package io.totemic.cpg.core;
 
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -5,6 +5,7 @@
 package io.totemic.cpg.core;
 
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.Window;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -16,9 +17,6 @@ import java.util.List;
  * <p>Not thread-safe; called only by the cpg actor.
  */
 public final class Subscription {
-
-    /** Bytes that an event counts besides its payload. */
-    static final int EVENT_BYTES = 64;
 
     private final long windowBytes;
     private final Deque<MemberEvent> backlog = new ArrayDeque<>();
@@ -50,11 +48,11 @@ public final class Subscription {
             lastTakenNs = nowNs;
         }
         if (backlog.isEmpty() && outstandingBytes < windowBytes) {
-            outstandingBytes += bytesOf(event);
+            outstandingBytes += Window.bytesOf(event);
             return true;
         }
         backlog.addLast(event);
-        backlogBytes += bytesOf(event);
+        backlogBytes += Window.bytesOf(event);
         return false;
     }
 
@@ -70,8 +68,8 @@ public final class Subscription {
             return null;
         }
         final MemberEvent event = backlog.pollFirst();
-        backlogBytes -= bytesOf(event);
-        outstandingBytes += bytesOf(event);
+        backlogBytes -= Window.bytesOf(event);
+        outstandingBytes += Window.bytesOf(event);
         return event;
     }
 
@@ -103,12 +101,5 @@ public final class Subscription {
     /** How long the member has consumed nothing while events wait for it here; 0 if none do. */
     long stalledNs(final long nowNs) {
         return backlog.isEmpty() ? 0 : nowNs - lastTakenNs;
-    }
-
-    /** Bytes that an event counts. */
-    public static long bytesOf(final MemberEvent event) {
-        return event instanceof MemberEvent.Delivered delivered
-                ? delivered.content().length() + (long) EVENT_BYTES
-                : EVENT_BYTES;
     }
 }

@@ -17,6 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
+import io.totemic.protocol.group.Window;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -191,9 +192,9 @@ class ClosedGroupsTest {
                 .as("its own join and the other's have filled the window")
                 .isEmpty();
 
-        driver.consumed(member, 2 * Subscription.EVENT_BYTES);
+        driver.consumed(member, 2 * Window.EVENT_BYTES);
         assertThat(driver.received()).containsExactly("1/1 [0] of 2/7", "1/1 [1] of 2/7");
-        driver.consumed(member, 2 * (Subscription.EVENT_BYTES + 1));
+        driver.consumed(member, 2 * (Window.EVENT_BYTES + 1));
         assertThat(driver.received()).containsExactly("1/1 [2] of 2/7", "1/1 [3] of 2/7");
         assertThat(driver.groups.counters().backlogBytes()).isZero();
     }
@@ -213,8 +214,8 @@ class ClosedGroupsTest {
         assertThat(driver.completedWaits).isEmpty();
         driver.received();
 
-        driver.consumed(slow, Subscription.EVENT_BYTES);
-        driver.consumed(slow, Subscription.EVENT_BYTES);
+        driver.consumed(slow, Window.EVENT_BYTES);
+        driver.consumed(slow, Window.EVENT_BYTES);
         assertThat(driver.received()).contains(prompt + " flow control");
         assertThat(driver.completedWaits).containsExactly(77L);
         assertThat(driver.answerOf(driver.send(prompt, SendOptions.AGREED, ONE)).isAccepted())
@@ -259,7 +260,7 @@ class ClosedGroupsTest {
                 .isTrue();
         assertThat(driver.answerOf(driver.send(slow, SendOptions.AGREED, ONE))).isEqualTo(SendResult.TryAgain.INSTANCE);
 
-        driver.consumed(slow, Subscription.EVENT_BYTES);
+        driver.consumed(slow, Window.EVENT_BYTES);
         assertThat(driver.answerOf(driver.send(slow, SendOptions.AGREED, ONE)).isAccepted())
                 .isTrue();
     }

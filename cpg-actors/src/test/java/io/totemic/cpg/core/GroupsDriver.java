@@ -14,6 +14,7 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.group.CpgSettings;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Payload;
 import io.totemic.protocol.group.SendOptions;

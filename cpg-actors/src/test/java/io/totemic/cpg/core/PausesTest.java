@@ -14,6 +14,7 @@ import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.Lag;
 import io.totemic.protocol.group.SendOptions;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,6 @@
 package io.totemic.daemon.demo;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.NodeTrace;
@@ -15,6 +14,7 @@ import io.totemic.daemon.process.ShutdownSignal;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;

@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
@@ -30,6 +29,7 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.UnusableFileException;
+import io.totemic.node.Instrumentation;
 import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;

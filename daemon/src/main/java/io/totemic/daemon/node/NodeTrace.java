@@ -4,13 +4,13 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.NodeProbe;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.node.ProbePair;
 import io.totemic.protocol.NodeId;
+import io.totemic.spi.NodeProbe;
 import io.totemic.trace.TraceWriter;
 import java.io.IOException;
 import java.nio.file.Path;

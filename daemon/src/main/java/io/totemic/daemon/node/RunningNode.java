@@ -6,7 +6,6 @@ package io.totemic.daemon.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.calls.NodeUsers;
@@ -23,6 +22,7 @@ import io.totemic.keeper.Keeper;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
 import io.totemic.membership.StateFileException;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;

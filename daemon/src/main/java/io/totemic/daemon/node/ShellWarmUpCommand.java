@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.Instrumentation;
 import io.totemic.client.credentials.ClientFolder;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.host.LocalNode;
@@ -14,6 +13,7 @@ import io.totemic.daemon.shell.ShellCommands;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.management.access.HttpsSettings;
+import io.totemic.node.Instrumentation;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

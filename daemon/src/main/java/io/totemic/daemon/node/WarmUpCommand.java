@@ -5,7 +5,6 @@
 package io.totemic.daemon.node;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.logging.NodeLogging;
@@ -13,6 +12,7 @@ import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.group.MemberEvent;

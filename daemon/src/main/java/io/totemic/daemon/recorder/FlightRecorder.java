@@ -4,7 +4,6 @@
  */
 package io.totemic.daemon.recorder;
 
-import io.totemic.NodeProbe;
 import io.totemic.async.DaemonThreads;
 import io.totemic.files.PrivateFiles;
 import io.totemic.log.NodeLoggers;
@@ -17,6 +16,7 @@ import io.totemic.protocol.StateName;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.spi.NodeProbe;
 import io.totemic.trace.TraceLines;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,9 +7,9 @@ package io.totemic.daemon.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;

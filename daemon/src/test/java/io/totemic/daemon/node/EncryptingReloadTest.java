@@ -7,10 +7,10 @@ package io.totemic.daemon.node;
 import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.Instrumentation;
 import io.totemic.daemon.LoneNode;
 import io.totemic.daemon.keys.KeyFile;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.LoneNode;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.simulation.check.Trace;

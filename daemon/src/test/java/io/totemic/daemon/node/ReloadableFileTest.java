@@ -7,11 +7,11 @@ package io.totemic.daemon.node;
 import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.Instrumentation;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.NextStart;
 import io.totemic.daemon.LoneNode;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.KeyStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.ReloadResult;

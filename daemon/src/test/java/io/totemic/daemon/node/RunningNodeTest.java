@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.fail;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.LoneNode;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.link.PassingLinks;
 import java.io.IOException;

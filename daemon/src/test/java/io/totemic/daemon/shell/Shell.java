@@ -6,13 +6,13 @@ package io.totemic.daemon.shell;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.totemic.Instrumentation;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.management.ManagementSettings;
 import io.totemic.management.access.AccessSettings;
+import io.totemic.node.Instrumentation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -6,9 +6,9 @@ package io.totemic.coordination;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import java.time.Duration;
 import java.util.List;

@@ -17,6 +17,9 @@ import io.totemic.protocol.NodeId;
  */
 public record GroupMember(NodeId node, int number) implements Comparable<GroupMember> {
 
+    /** Maximum length of a group name in bytes of UTF-8. */
+    public static final int GROUP_NAME_MAX_BYTES = 128;
+
     /** Highest process id on Linux. */
     public static final int PROCESS_ID_MAX = (1 << 22) - 1;
 

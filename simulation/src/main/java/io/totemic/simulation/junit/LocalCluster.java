@@ -6,12 +6,12 @@ package io.totemic.simulation.junit;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Instrumentation;
 import io.totemic.Totemic;
 import io.totemic.TotemicSettings;
 import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.gateway.Gateway;
+import io.totemic.node.Instrumentation;
 import io.totemic.node.Loopback;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;

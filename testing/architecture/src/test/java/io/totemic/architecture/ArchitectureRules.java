@@ -59,7 +59,6 @@ final class ArchitectureRules {
     /** Module packages from the bottom up, each with the modules that it may use. */
     private static final Map<String, List<String>> ARROWS = arrows();
 
-    private static final Set<String> STATUSES = Set.of("Lag");
     private static final List<String> SIMULATED = List.of("protocol", "config", "membership", "totem", "quorum", "cpg");
     private static final List<String> URGENT = List.of(
             "membership",
@@ -136,7 +135,7 @@ final class ArchitectureRules {
         arrows.put("cpg", ring);
         arrows.put("cmap", List.of());
         arrows.put("cfg", List.of());
-        arrows.put(API, protocols);
+        arrows.put(API, List.of("config"));
         arrows.put("clientprotocol", List.of(API));
         arrows.put("client", List.of(API, "clientprotocol"));
         arrows.put("migration", List.of());
@@ -349,7 +348,7 @@ final class ArchitectureRules {
                 .resideInAPackage("com.sun.jna..");
     }
 
-    /** HTTP reports statuses. From a core, it may use only the types of which the status of the membership consists. */
+    /** HTTP reports statuses, and needs no core for that. */
     ArchRule managementSeesNoCores() {
         return noClasses()
                 .that()
@@ -358,8 +357,7 @@ final class ArchitectureRules {
                 .dependOnClassesThat(describe(
                         "are in a core",
                         type -> (type.getPackageName() + ".").contains(".core.")
-                                && type.getPackageName().startsWith(root + ".")
-                                && !STATUSES.contains(type.getSimpleName())));
+                                && type.getPackageName().startsWith(root + ".")));
     }
 
     /** Each package belongs to a row of the table. */

@@ -4,7 +4,7 @@
  */
 package io.totemic.ipc.core;
 
-import io.totemic.cpg.core.Lag;
+import io.totemic.protocol.group.Lag;
 
 /** Decides from the events that wait for a client of cpg who has to wait for it. Not thread-safe. */
 public final class ClientLag {

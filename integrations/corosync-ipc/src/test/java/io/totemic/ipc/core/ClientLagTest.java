@@ -6,8 +6,8 @@ package io.totemic.ipc.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.cpg.core.Lag;
 import io.totemic.ipc.core.ClientLag.Room;
+import io.totemic.protocol.group.Lag;
 import org.junit.jupiter.api.Test;
 
 final class ClientLagTest {

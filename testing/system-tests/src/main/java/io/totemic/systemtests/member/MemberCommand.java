@@ -5,7 +5,6 @@
 package io.totemic.systemtests.member;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.aeron.AeronLinks;
 import io.totemic.aeron.LinkCounters;
 import io.totemic.config.ClusterConfig;
@@ -15,6 +14,7 @@ import io.totemic.daemon.node.NodeTrace;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.Guarantee;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;

@@ -5,11 +5,11 @@
 package io.totemic.benchmarks.compare.member;
 
 import io.totemic.ByteGroup;
-import io.totemic.Instrumentation;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.RunningNode;
 import io.totemic.management.ManagementSettings;
+import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.systemtests.harness.Child;

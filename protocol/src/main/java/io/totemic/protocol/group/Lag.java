@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.cpg.core;
+package io.totemic.protocol.group;
 
 /** How far a member is behind that keeps its unread events outside the group service, and who has to wait for it. */
 public enum Lag {

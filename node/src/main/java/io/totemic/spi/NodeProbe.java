@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic;
+package io.totemic.spi;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.group.MemberEvent;

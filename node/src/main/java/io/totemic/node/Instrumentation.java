@@ -2,9 +2,12 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic;
+package io.totemic.node;
 
+import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.annotation.InternalApi;
+import io.totemic.spi.NodeProbe;
 import io.totemic.totem.link.Links;
 import io.totemic.totem.reload.ConfigurationFile;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +40,6 @@ public record Instrumentation(UnaryOperator<Links> around, NodeProbe probe, Conf
 
     /** Like {@link Totemic#start(TotemicSettings)}. */
     public CompletionStage<Done> start(final Totemic totemic, final TotemicSettings settings) {
-        return totemic.lifecycle().start(settings, this);
+        return ((NodeStarter) totemic.lifecycle()).start(settings, this);
     }
 }
