@@ -135,16 +135,6 @@ public final class Trace {
             SortedMap<NodeId, NodeSet> heardBy,
             long silenceNs) {
 
-        /** Of nodes without {@code totemic.silence}. */
-        public Standstill(
-                final long linksFromNs,
-                final long fromNs,
-                final long settledNs,
-                final long untilNs,
-                final SortedMap<NodeId, NodeSet> heardBy) {
-            this(linksFromNs, fromNs, settledNs, untilNs, heardBy, 0);
-        }
-
         /** Whether all of {@code nodes} hear each other. */
         boolean isFullyConnected(final NodeSet nodes) {
             for (final NodeId node : nodes) {

@@ -44,17 +44,6 @@ public record Story(
         remarks = List.copyOf(remarks);
     }
 
-    /** A story without an application. */
-    public Story(
-            final String title,
-            final Trace trace,
-            final List<Step> steps,
-            final long healedNs,
-            final List<String> violations,
-            final String replayCommand) {
-        this(title, trace, steps, healedNs, violations, replayCommand, List.of());
-    }
-
     /** The story of a simulated run, which {@code replayCommand} runs again. */
     public static Story of(final RunRecord run, final String replayCommand) {
         final Scenario scenario = run.scenario();
@@ -67,12 +56,13 @@ public record Story(
                 scenario.schedule().steps(),
                 scenario.durationNs(),
                 run.result().violations(),
-                replayCommand);
+                replayCommand,
+                List.of());
     }
 
     /** The story of real nodes, for which it is unknown what was done to them. */
     public static Story of(final String title, final Trace trace, final List<String> violations) {
-        return new Story(title, trace, List.of(), -1, violations, "");
+        return new Story(title, trace, List.of(), -1, violations, "", List.of());
     }
 
     /** All nodes, in ascending order. */

@@ -77,17 +77,6 @@ public record Scenario(
         totem = new TreeMap<>(totem);
     }
 
-    /** A scenario whose sequences begin as in production. */
-    public Scenario(
-            final long seed,
-            final int nodes,
-            final long durationNs,
-            final LinkConditions network,
-            final SortedMap<String, String> totem,
-            final Schedule schedule) {
-        this(seed, nodes, durationNs, network, totem, 0, schedule);
-    }
-
     /** This scenario with other steps. */
     public Scenario with(final Schedule newSchedule) {
         return new Scenario(seed, nodes, durationNs, network, totem, initialSeq, newSchedule);

@@ -119,6 +119,7 @@ public final class FaultShrinker {
                 scenario.durationNs(),
                 LinkConditions.CALM,
                 scenario.totem(),
+                0,
                 new Schedule(steps));
     }
 

@@ -197,8 +197,8 @@ final class HandMadeTrace {
     void standstill(final long settledNs, final NodeSet heardByP, final NodeSet heardByQ) {
         trace.up(P, 2);
         trace.up(Q, 2);
-        trace.standstill(
-                new Trace.Standstill(1, 1, settledNs, 10, new TreeMap<>(Map.of(NODE_1, heardByP, NODE_2, heardByQ))));
+        trace.standstill(new Trace.Standstill(
+                1, 1, settledNs, 10, new TreeMap<>(Map.of(NODE_1, heardByP, NODE_2, heardByQ)), 0));
     }
 
     void transit(final RingId from, final RingId to, final NodeSet members, final Trace.ProcessId... processes) {

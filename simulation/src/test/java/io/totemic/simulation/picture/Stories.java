@@ -72,6 +72,6 @@ final class Stories {
                 .at(Duration.ofMillis(2_000))
                 .crash(2)
                 .build();
-        return new Story("by <hand>", trace, schedule.steps(), 5_000 * MS, List.of(violations), "");
+        return new Story("by <hand>", trace, schedule.steps(), 5_000 * MS, List.of(violations), "", List.of());
     }
 }

@@ -73,7 +73,7 @@ final class Runs {
             for (int seed = 1; seed <= seeds; seed++) {
                 final long number = seed;
                 final Scenario scenario =
-                        new Scenario(seed, nodes, duration.toNanos(), network, totem, schedule.apply(seed));
+                        new Scenario(seed, nodes, duration.toNanos(), network, totem, 0, schedule.apply(seed));
                 final RunRecord record = simulation.record(scenario);
                 runs.add(new Run(number, record.trace()));
                 assertThat(record.result().violations()).as("seed %d", seed).isEmpty();

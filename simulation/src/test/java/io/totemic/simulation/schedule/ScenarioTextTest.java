@@ -149,6 +149,7 @@ final class ScenarioTextTest {
                         1_000_000_000L,
                         LinkConditions.CALM,
                         new TreeMap<>(),
+                        0,
                         Schedule.builder().at(Duration.ofSeconds(2)).crash(1).build()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("after the duration");

@@ -228,7 +228,7 @@ final class ShrinkerTest {
     }
 
     private static Scenario scenario(final int nodes, final TreeMap<String, String> totem, final Schedule schedule) {
-        return new Scenario(9, nodes, 20 * SECOND_NS, LinkConditions.ROUGH, totem, schedule);
+        return new Scenario(9, nodes, 20 * SECOND_NS, LinkConditions.ROUGH, totem, 0, schedule);
     }
 
     private static List<Action> actions(final Scenario scenario) {

@@ -6,10 +6,12 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.ByteGroup;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.group.MemberEvent;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -72,8 +74,14 @@ final class RotationsTest {
         return writes == 1 ? map.put("a", "b") : map.put("a", "b").thenCompose(written -> writeInTurn(map, writes - 1));
     }
 
+    /** Ordinary messages need the token, so no node becomes the sequencer. */
     private void start(final SimulatedCluster simulated) {
         cluster = simulated.start().awaitOneRing();
+        final ByteGroup group = cluster.await(
+                cluster.totemic(3)
+                        .joinBytes("other", cluster.probe(MemberEvent.class).ref()),
+                A_WHILE);
+        cluster.every(HOP.dividedBy(2), () -> group.multicast(new byte[1]));
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(HOP.toNanos(), 0))
                 .runFor(A_WHILE);
     }

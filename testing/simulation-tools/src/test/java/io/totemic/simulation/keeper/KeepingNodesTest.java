@@ -214,7 +214,7 @@ final class KeepingNodesTest {
         assertThat(cluster.runFor(A_WHILE).coordinator(1).isReady()).isFalse();
     }
 
-    /** The nodes of the first start stand for release 0.5, whose applications close maps to free their memory. */
+    /** The nodes keep nothing at first, and their applications close maps to free their memory. */
     @SimulatedTest(seeds = 1)
     void shouldHoldOnlyAsManyClosedMapsAsItsBudgetAllows(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();

@@ -129,7 +129,7 @@ final class ClosedGroupsTest {
     private static Scenario impatient(final String limits, final Schedule schedule) {
         final TreeMap<String, String> settings = new TreeMap<>();
         settings.put(Scenario.GROUP_LIMITS, limits);
-        return new Scenario(1, 3, 10 * SECOND_NS, LinkConditions.CALM, settings, schedule);
+        return new Scenario(1, 3, 10 * SECOND_NS, LinkConditions.CALM, settings, 0, schedule);
     }
 
     private static GroupCounts run(final Scenario scenario, final int seeds) {
