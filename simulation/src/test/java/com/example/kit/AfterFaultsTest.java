@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.RegularConfiguration;
+import io.totemic.simulation.check.Trace;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.FaultProfile;
@@ -36,7 +39,15 @@ final class AfterFaultsTest {
     /** The profile draws nodes of other builds for this seed. */
     @Test
     void shouldLeaveNoNodeWithAnOlderBuild() {
-        Seeds.ofNodes(3).from(2).count(1).check(cluster -> expectEntryAfter(FaultProfile.DEFAULT, cluster));
+        Seeds.ofNodes(3).from(2).count(1).check(cluster -> {
+            expectEntryAfter(FaultProfile.DEFAULT, cluster);
+
+            final Trace trace = cluster.trace();
+            assertThat(trace.ringProcesses().stream().flatMap(process -> trace.ringEventsOf(process).stream()))
+                    .noneMatch(event -> event instanceof Trace.Configured configured
+                            && configured.configuration() instanceof RegularConfiguration ring
+                            && ring.level() != Level.CURRENT);
+        });
     }
 
     /** The profile draws the loss of several disks for this seed. */

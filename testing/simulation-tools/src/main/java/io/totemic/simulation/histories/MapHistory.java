@@ -110,7 +110,8 @@ final class MapHistory implements History {
                 "client",
                 node -> MapClient.create(
                         "client " + node.self(), replicas.on(node.self().value()), this));
-        if (cluster.random().nextInt(MIXED_BUILDS) == 0) {
+        // Runs with a device stay unmixed, so that the named seeds among them keep their runs.
+        if (cluster.random().nextInt(MIXED_BUILDS) == 0 && !variation.hasDevice()) {
             cluster.all().asList().stream()
                     .filter(node -> cluster.random().nextInt(3) == 0)
                     .forEach(node -> cluster.act(new Action.Build(node, PreviousRelease.LEVEL)));
