@@ -59,8 +59,7 @@ public interface BlockingCall<K, V> {
         if (!written.isFormerKnown()) {
             throw new NotDoneException(
                     Reason.UNKNOWN,
-                    "the change was made while the ring changed, but a node of an older build has not kept the former"
-                            + " value");
+                    "the change was made while the ring changed, but the replicas have not kept the former" + " value");
         }
         return written.former();
     }

@@ -8,8 +8,8 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.Stored;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * The bytes under which a key may be stored. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
  *
  * @param bytes the canonical ones
- * @param configured those of a build that uses the mapper settings of the application; null if they are the same
- * @param former those of a build without capability 11; null if they are the same
+ * @param configured those that release 0.3 has stored, with the application's mapper settings; null if the same
+ * @param former those that releases 0.1 and 0.2 have stored; null if they are the same
  * @param isExact whether this stands for the one entry under {@code bytes}, however those are spelled
  * @param type null if a codec of the application has written the bytes
  */
@@ -33,6 +33,7 @@ public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean is
     }
 
     /** The same key for a node of release 0.6, which refuses a key that tells of its type. */
+    @MixedWith(Level.V0_6)
     public EncodedKey untyped() {
         return new EncodedKey(bytes, configured, former, isExact);
     }
@@ -72,13 +73,5 @@ public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean is
                 ? Optional.ofNullable(state.entries().get(bytes))
                 : storedIn(state).stream().findFirst().map(key -> state.entries()
                         .get(key));
-    }
-
-    /** The bytes for a new entry: those that the oldest build of the ring looks for. */
-    public Bytes createdOn(final Capabilities ring) {
-        if (ring.has(Capability.FIXED_KEYS)) {
-            return bytes;
-        }
-        return Objects.requireNonNullElse(ring.has(Capability.CANONICAL_KEYS) ? configured : former, bytes);
     }
 }

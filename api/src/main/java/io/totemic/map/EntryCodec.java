@@ -27,7 +27,7 @@ import org.slf4j.Logger;
  * Converts the entries of a map between the types of the application and bytes. Arrays are copied on their way from and
  * to a codec of the application, which may keep or return them.
  *
- * @param hasSpellings whether older builds may have written equal keys as different bytes
+ * @param hasSpellings whether earlier releases may have stored equal keys as different bytes
  */
 @InternalApi
 public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boolean hasSpellings) {

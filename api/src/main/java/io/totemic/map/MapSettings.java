@@ -40,7 +40,7 @@ public final class MapSettings<K, V> {
         DIRECT_CALLBACKS,
         LEASED_READS,
         MAJORITY_CONFIRMATION,
-        /** All builds have written the keys as the same bytes. */
+        /** All releases have stored the keys as the same bytes. */
         PRIMITIVE_KEYS
     }
 

@@ -93,8 +93,7 @@ public final class Write<K, V> {
 
     /**
      * The same put, but an entry that exists expires when it would have, and stays with its node if it is ephemeral.
-     * The lifetime of this change is then only for a new entry. While a member lacks capability 15, each such write may
-     * add a second, and moves an ephemeral entry to the node that writes.
+     * The lifetime of this change is then only for a new entry.
      *
      * @throws IllegalStateException if this change writes no value
      */

@@ -39,7 +39,7 @@ final class JacksonForms {
     private final JavaType type;
     private final Supplier<FieldScan> fields;
 
-    /** With some settings, one of these writes what any earlier build has written for a key. */
+    /** With some settings, one of these writes what any earlier release has stored for a key. */
     private final List<Supplier<ObjectMapper>> reproducing;
 
     /**

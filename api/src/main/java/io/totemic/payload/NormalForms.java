@@ -73,7 +73,7 @@ final class NormalForms extends BeanSerializerModifier {
     }
 
     /**
-     * A copy that sorts Java's sets and maps, and nothing else. Builds with capability 11 but without 23 write keys in
+     * A copy that sorts Java's sets and maps, and nothing else. Release 0.3 has stored keys in
      * this way and find no other bytes, so it must never change.
      */
     static ObjectMapper sortingOnly(final ObjectMapper given) {

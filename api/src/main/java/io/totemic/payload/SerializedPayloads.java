@@ -214,7 +214,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     /**
-     * The bytes that a build with capability 11, but without fixed settings for keys, would look for in this
+     * The bytes that release 0.3, which had no fixed settings for keys, would have stored in this
      * application. Empty if they are the given ones, as for most keys with Pekko's default settings. While such a build
      * is in the ring, it finds a new entry only under these.
      */
@@ -234,7 +234,7 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
     }
 
     /**
-     * Whether builds with capability 11 look for the key under former bytes that lack a part of it, such as its zone.
+     * Whether release 0.3 has kept the key under former bytes that lack a part of it, such as its zone.
      * They do unless they refuse the key, or those bytes belong to another one.
      */
     private boolean wasSharedBy(final T key, final byte[] bytes, final byte[] former) {

@@ -24,7 +24,7 @@ public interface DeadJob<T> {
         TIMED_OUT,
         /** The node or the client of the handler was lost. */
         LOST,
-        /** A node of an earlier build was in the ring then or since, and such a build keeps no cause. */
+        /** The job was stored by a release before 0.5, which kept no cause. */
         UNKNOWN
     }
 

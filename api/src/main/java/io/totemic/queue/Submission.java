@@ -12,7 +12,7 @@ public enum Submission {
     WAITING,
     /** A handler has a job. That handler may have read its data before this call. */
     RUNNING,
-    /** A job is dead. {@code submit} says so only if that job has kept the new one out, as beside an older node. */
+    /** A job is dead. {@code submit} says so only if that job has kept the new one out, as beside a node of 0.6. */
     DEAD,
     /** The id is that of a repeated job. */
     REPEATED

@@ -6,7 +6,8 @@ package io.totemic.spi;
 
 import io.totemic.ClusterView;
 import io.totemic.TotemicNode;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.StateKind;
 import io.totemic.storage.RecordFiles;
 import java.util.Collection;
@@ -84,8 +85,9 @@ public final class HiddenStates {
     }
 
     /** Only for 0.6, whose singletons, for example, have no prefix. One of them must not run beside ours. */
+    @MixedWith(Level.V0_6)
     private static boolean mayHaveHolderWithoutPrefix(final ClusterView view) {
-        return !view.membership().capabilities().ofRing().has(Capability.RELEASE_0_7);
+        return !view.membership().capabilities().ofRing().level().prefixesAllNames();
     }
 
     private static CompletionStage<Verdict> verdictAmong(

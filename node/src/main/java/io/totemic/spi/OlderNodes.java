@@ -4,7 +4,8 @@
  */
 package io.totemic.spi;
 
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.group.GroupConfiguration;
 
@@ -12,6 +13,7 @@ import io.totemic.protocol.group.GroupConfiguration;
  * The nodes that may still run release 0.6. One that is paused or cut off is no longer on the ring, but may come back
  * with the token of a lock that it has lost. Only for upgrades from that release. Safe from any thread.
  */
+@MixedWith(Level.V0_6)
 public final class OlderNodes {
 
     private NodeSet possible = NodeSet.EMPTY;
@@ -21,9 +23,7 @@ public final class OlderNodes {
     public synchronized void onRing(final GroupConfiguration ring) {
         if (ring.isRegular() && Long.compareUnsigned(ring.ringId().seq(), ringSeq) > 0) {
             ringSeq = ring.ringId().seq();
-            possible = ring.capabilities().has(Capability.RELEASE_0_7)
-                    ? possible.minus(ring.nodes())
-                    : possible.plus(ring.nodes());
+            possible = ring.level().prefixesAllNames() ? possible.minus(ring.nodes()) : possible.plus(ring.nodes());
         }
     }
 

@@ -29,7 +29,7 @@ public record Condition(Kind kind, Place version) {
         ABSENT,
         PRESENT,
         VERSION,
-        /** Like {@link #VERSION}, and the entry ends with the replica that writes. Needs capability 32. */
+        /** Like {@link #VERSION}, and the entry ends with the replica that writes.  */
         OWN_VERSION
     }
 

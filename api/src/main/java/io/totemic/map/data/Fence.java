@@ -4,6 +4,8 @@
  */
 package io.totemic.map.data;
 
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.Place;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -59,6 +61,7 @@ public record Fence(Bytes name, Place token, Former former) {
     }
 
     /** The fence under the name that a caller of release 0.6 gives it. Only for clusters that still have such nodes. */
+    @MixedWith(Level.V0_6)
     public Fence asOfRelease06() {
         return new Fence(former != null && former.isGiven ? former.name : name, token);
     }

@@ -14,8 +14,7 @@ public sealed interface MapResult {
      *
      * @param version the version of the entries that were written. The place of the answer may be a later one, if the
      *     command was repeated
-     * @param isFormerKnown false unless the write has asked for the former entry. Also false if the command was
-     *     repeated, and an older build has passed on its result
+     * @param isFormerKnown false unless the write has asked for the former entry
      * @param former the entry that was under the key of the first change; null if there was none, or it is unknown
      */
     record Written(Place version, boolean isFormerKnown, Stored former) implements MapResult {

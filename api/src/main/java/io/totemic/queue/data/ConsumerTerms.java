@@ -38,12 +38,12 @@ public record ConsumerTerms(RetryPolicy policy, List<Declaration> repeats, boole
         return new ConsumerTerms(policy, null, false);
     }
 
-    /** The part that all builds know. */
+    /** The part that the first edition of the rules knows. */
     public ConsumerTerms basic() {
         return of(policy.basic());
     }
 
-    /** The part that builds before 0.6 know. */
+    /** The part that the second edition of the rules knows. */
     public ConsumerTerms withoutRetryTime() {
         return policy.retryFor() == null ? this : new ConsumerTerms(policy.withRetryTime(null), repeats, isOfClient);
     }

@@ -35,7 +35,7 @@ public record JobEnd(Ending ending, String error, Integer retryAfterS, boolean i
         return new JobEnd(ending, error, null, false, false);
     }
 
-    /** The part that all builds know. */
+    /** The part that the first edition of the rules knows. */
     public JobEnd basic() {
         return of(ending, error);
     }

@@ -58,7 +58,7 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
         this(id, value, delayS, atMs, schedule, false, "");
     }
 
-    /** The part that all builds know. */
+    /** The part that the first edition of the rules knows. */
     public NewJob basic() {
         return new NewJob(id, value, delayS, atMs, schedule);
     }

@@ -60,17 +60,17 @@ public record RetryPolicy(
         this(ackWait, maxAttempts, firstBackoff, maxBackoff, null, null, null);
     }
 
-    /** The part that all builds know. */
+    /** The part that the first edition of the rules knows. */
     public RetryPolicy basic() {
         return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff);
     }
 
-    /** With null, the part that builds before 0.6 know. */
+    /** With null, the part that the second edition of the rules knows. */
     public RetryPolicy withRetryTime(final Integer seconds) {
         return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff, pauseAfterLoss, keepDead, seconds);
     }
 
-    /** A copy with enough attempts for their back-offs to fill {@code retryFor}, because older builds only count. */
+    /** A copy with enough attempts for their back-offs to fill {@code retryFor}. The log counts by them. */
     public RetryPolicy withAttemptsForItsTime() {
         if (retryFor == null) {
             return this;

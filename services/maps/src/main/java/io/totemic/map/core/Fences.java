@@ -86,7 +86,7 @@ public record Fences(TreePMap<Bytes, Place> tokens, long bytes, Sweeps sweeps) {
         return new Fences(tokens.plus(fence.name(), fence.token()), bytes + added, sweeps);
     }
 
-    /** With {@link Sweeps#NONE}, the fences as builds before 0.6 have them: all stay until they are removed. */
+    /** With {@link Sweeps#NONE}, all fences stay until they are removed, as in the logs of releases before 0.6. */
     public Fences with(final Sweeps other) {
         return new Fences(tokens, bytes, other);
     }

@@ -5,8 +5,7 @@
 package io.totemic.map.core;
 
 /**
- * What a write says beside its changes. Older builds skip all of it, so nothing here may decide what becomes of an
- * entry.
+ * What a write says beside its changes. Nothing here may decide what becomes of an entry.
  *
  * @param wantsFormer whether the result is to have the entry that was under the key of the first change
  * @param hasCanonicalKeys whether the writer has spelled all keys as this build does, which spares decoding them
@@ -14,7 +13,7 @@ package io.totemic.map.core;
  * @param turn what the write means for the line at its key; null if nothing
  */
 public record Hints(boolean wantsFormer, boolean hasCanonicalKeys, int spareTicks, Turn turn) {
-    /** As from an older build. */
+    /** For a write that has nothing to add. */
     public static final Hints NONE = new Hints(false, false, 0, null);
 
     /**

@@ -6,10 +6,7 @@ package io.totemic.map.core;
 
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Fence;
-import io.totemic.protocol.Capability;
-import io.totemic.replicated.engine.core.Demanding;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** A command of the replicated state machine. */
 public sealed interface MapCommand {
@@ -19,23 +16,11 @@ public sealed interface MapCommand {
      *
      * @param limitBytes the map may not grow beyond it. It is part of the command so that replicas with different
      *     settings, as in a rolling update, decide the same
-     * @param fence null if the write carries no fencing token. Needs capability 37
-     * @param testimony about that token. Any but {@link Testimony#NONE} needs capability 42
+     * @param fence null if the write carries no fencing token
+     * @param testimony about that token
      */
     record Write(List<Change> changes, long limitBytes, Hints hints, Fence fence, Testimony testimony)
-            implements MapCommand, Demanding {
-
-        /** Whether all members of a ring can read a testimony, and keep what a map knows of its sweeps. */
-        public static boolean canTestifyWith(final Predicate<Capability> ringHas) {
-            return ringHas.test(Capability.THIRD_EDITION)
-                    && ringHas.test(Capability.CONTAINED_FAILURES)
-                    && ringHas.test(Capability.LASTING_SESSIONS);
-        }
-
-        @Override
-        public boolean isReadableWith(final Predicate<Capability> ringHas) {
-            return testimony.equals(Testimony.NONE) || canTestifyWith(ringHas);
-        }
+            implements MapCommand {
 
         /** Without a testimony. */
         public Write(final List<Change> changes, final long limitBytes, final Hints hints, final Fence fence) {

@@ -28,14 +28,14 @@ final class DuplicateLog {
 
     void onState(final MapState state) {
         final Set<Bytes> keys = state.spellings().duplicated();
-        // An older build may add such a key with each write, so beyond the first few only a doubling is worth a line.
+        // A stored map may have very many such keys, so beyond the first few only a doubling is worth a line.
         if (keys.size() > (known < KEYS_NAMED ? known : 2 * known)) {
             final List<String> named = keys.stream()
                     .limit(KEYS_NAMED)
                     .map(key -> codec.readableKey(key).map(String::valueOf).orElse(key.toString()))
                     .toList();
             REPLICA.warn(
-                    "Map {} has several entries under equal keys, which older builds have written as different bytes."
+                    "Map {} has several entries under equal keys, which old releases stored as different bytes."
                             + " Number of such keys: {}, among them {}. All entries are kept, and forEach shows them."
                             + " A call with such a key uses the latest entry. Remove the one that you do not need with"
                             + " remove(key, version)",

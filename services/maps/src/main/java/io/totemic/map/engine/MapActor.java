@@ -53,8 +53,6 @@ import io.totemic.map.engine.MapSignal.UpdateDue;
 import io.totemic.map.engine.MapSignal.WatcherEnded;
 import io.totemic.map.engine.MapSignal.Withdraw;
 import io.totemic.map.engine.MapSignal.Writer;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedType;
@@ -113,7 +111,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     /** The role by which a refusal is explained: a new map has forgotten nothing. */
     private Role role = Role.SUSPENDED;
 
-    private Capabilities capabilities = Capabilities.NONE;
+    private boolean hasRing;
     private Optional<ServiceEnd> ended = Optional.empty();
 
     /**
@@ -315,9 +313,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     private boolean evict(final long session, final Snapshot<K, V> map) {
         final Optional<List<EncodedWrites>> removals = sessions.evict(session, map.state());
-        if (capabilities.has(Capability.CLIENT_LOCKS)) {
-            removals.ifPresent(all -> all.forEach(removal -> sender.send(removal, null, false, outcome -> {})));
-        }
+        removals.ifPresent(all -> all.forEach(removal -> sender.send(removal, null, false, outcome -> {})));
         return removals.isEmpty();
     }
 
@@ -359,14 +355,12 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             client.accept(WriteOutcome.of(Refusals.of(e)));
             return () -> {};
         }
-        final Optional<String> refusal = call.guest().isPresent()
-                ? Optional.empty()
-                : SessionEntries.refusalOf(encoded, role != Role.SERVING || capabilities.has(Capability.CLIENT_LOCKS));
+        final Optional<String> refusal =
+                call.guest().isPresent() ? Optional.empty() : SessionEntries.refusalOf(encoded);
         if (refusal.isPresent()) {
             client.accept(WriteOutcome.of(new NotDone<>(Reason.REFUSED, refusal.get())));
             return () -> {};
         }
-        final boolean needsView = codec.hasSpellings() && !capabilities.has(Capability.FIXED_KEYS) && ended.isEmpty();
         final PendingWrite write = beginUnless(call.scope());
         final EncodedWrites guarded = encoded.under(call.scope().orElse(write.scope()));
         final GatedWrite<K, V> passage = new GatedWrite<>(guarded, sender, call.guest(), write, client);
@@ -378,7 +372,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         return gate.pass(
                 guarded,
                 call.writer() == Writer.BLOCKING,
-                needsView || !guarded.isComplete() ? Optional.of(passage::onView) : Optional.empty(),
+                guarded.isComplete() ? Optional.empty() : Optional.of(passage::onView),
                 passage);
     }
 
@@ -407,7 +401,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private Runnable reserve(final MapSignal.Reserve<K, V> call) {
-        if (ended.isPresent() || !capabilities.has(Capability.TURNS_AT_KEYS)) {
+        if (ended.isPresent() || !hasRing) {
             return readAfter(OptionalLong.of(call.session()), call.client());
         }
         return gate.followWritesOf(
@@ -474,7 +468,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             final boolean isBack = view.isServing() && role != Role.SERVING;
             role = observation.isNew() ? Role.CATCHING_UP : view.role();
             publish(new Snapshot<>(view.state(), view.place(), view.role(), codec));
-            capabilities = observation.capabilities();
+            hasRing = view.ring() != null;
             moments.onObserved(observation);
             limit.onStarted();
             limit.onStored(observation.limitBytes());

@@ -69,8 +69,8 @@ final class MapMachine
                 .retain(stayed, place);
     }
 
-    @Override
-    public MapState beforeThirdEdition(final MapState state) {
+    /** Only for a round in a log that a release before 0.6 has stored. */
+    MapState beforeThirdEdition(final MapState state) {
         return state.with(state.fences().with(Sweeps.NONE));
     }
 

@@ -7,7 +7,6 @@ package io.totemic.map.engine;
 import io.totemic.async.LockScope;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
-import io.totemic.map.core.ExplicitLifetime;
 import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
@@ -19,7 +18,8 @@ import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.memory.core.Padding;
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.Revisable;
@@ -73,7 +73,6 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     @Override
     public MapCommand command(final Observation<MapState> replica) {
         final MapState state = replica.view().state();
-        final boolean keepsLifetimes = replica.capabilities().has(Capability.KEPT_LIFETIMES);
         final List<Change> changes = new ArrayList<>(writes.changes().size());
         final List<Change> guards = new ArrayList<>(0);
         // Other spellings may be those of another release of the application, to which ours are not canonical.
@@ -83,7 +82,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
             Change change = writes.changes().get(i);
             if (!key.isPlainIn(state)) {
                 final int before = guards.size();
-                change = OtherSpellings.underStoredKey(writes, change, key, replica, guards);
+                change = OtherSpellings.underStoredKey(writes, change, key, state, guards);
                 if (guards.size() > before && state.entries().containsKey(change.key())) {
                     found.set(i);
                 }
@@ -91,13 +90,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
                 OtherSpellings.removeSuperseded(key.bytes(), state, guards);
             }
             areCanonical &= !key.isExact() && change.key().equals(key.bytes());
-            if (change.condition().kind() == Condition.Kind.OWN_VERSION
-                    && !replica.capabilities().has(Capability.CLIENT_LOCKS)) {
-                // An older build has joined since the removal was decided. It is decided again later.
-                change = Change.of(change.key(), Condition.ANY, Change.Action.CHECK, null);
-            }
-            change = change.withSpareTicks(hints.spareTicks());
-            changes.add(keepsLifetimes ? change : ExplicitLifetime.of(change, state));
+            changes.add(change.withSpareTicks(hints.spareTicks()));
         }
         hadGuards |= changes.addAll(guards);
         final Fence fence = fenceOn(replica);
@@ -114,16 +107,20 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
         if (fence == null || fence.former() == null) {
             return fence;
         }
-        // A former holder on a node of 0.6 may yet write for the first time, and must then meet our token.
-        if (fence.former().isGiven() && tokens.olderNodes().mayExist()) {
-            return fence.asOfRelease06();
-        }
-        return replica.view().state().fences().underStoredName(fence);
+        return isSharedWithRelease06(fence)
+                ? fence.asOfRelease06()
+                : replica.view().state().fences().underStoredName(fence);
+    }
+
+    /** A former holder on a node of 0.6 may yet write for the first time, and must then meet our token. */
+    @MixedWith(Level.V0_6)
+    private boolean isSharedWithRelease06(final Fence fence) {
+        return fence.former().isGiven() && tokens.olderNodes().mayExist();
     }
 
     /** The state was observed before the lock is checked, so the lock was held after each sweep that it shows. */
     private Testimony testimonyOn(final Fence fence, final Observation<MapState> replica) {
-        if (fence == null || fence.isRemoval() || !MapCommand.Write.canTestifyWith(replica.capabilities()::has)) {
+        if (fence == null || fence.isRemoval()) {
             return Testimony.NONE;
         }
         final Fences fences = replica.view().state().fences();
@@ -152,9 +149,7 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
 
     @Override
     public Optional<String> refusalOn(final Observation<MapState> replica) {
-        return writes.fence() == null || replica.capabilities().has(Capability.JOINT_GUARANTEES)
-                ? keyTypes.refusalOn(replica.view().state())
-                : Optional.of("a node runs a build that knows no fences: upgrade all nodes");
+        return keyTypes.refusalOn(replica.view().state());
     }
 
     @Override

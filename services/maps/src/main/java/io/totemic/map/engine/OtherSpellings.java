@@ -11,14 +11,12 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
 import io.totemic.map.data.Stored;
-import io.totemic.protocol.Capability;
-import io.totemic.replicated.engine.Observation;
 import java.util.List;
 
 /**
- * The fallback for keys that older builds have stored under other bytes. An entry keeps the spelling of its key, and a
- * new one gets the spelling that the oldest build of the ring looks for. If a change relies on which spellings are
- * stored, checks of that follow the changes as guards. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
+ * Writes to keys that releases 0.1 to 0.3 have stored under other bytes. An entry keeps the spelling of its key, and a
+ * new one gets the canonical spelling. If a change relies on which spellings are stored, checks of that follow the
+ * changes as guards. Source: {@code docs/decisions/0097-other-spellings-of-keys.md}.
  */
 final class OtherSpellings {
 
@@ -42,17 +40,11 @@ final class OtherSpellings {
             final EncodedWrites writes,
             final Change change,
             final EncodedKey key,
-            final Observation<MapState> replica,
+            final MapState state,
             final List<Change> guards) {
-        final MapState state = replica.view().state();
-        final Bytes created = key.createdOn(replica.capabilities());
         final List<Bytes> stored = key.storedIn(state);
         if (stored.isEmpty()) {
-            if (!replica.capabilities().has(Capability.FIXED_KEYS) && !created.equals(key.bytes())) {
-                // An older build with other settings may be creating the entry under the canonical bytes.
-                guards.add(check(key.bytes(), null));
-            }
-            return change.withKey(created);
+            return change.withKey(key.bytes());
         }
         final boolean isRemoval = change.action() == Change.Action.REMOVE;
         final boolean namesEntry =
@@ -62,7 +54,7 @@ final class OtherSpellings {
         stored.stream()
                 .filter(each -> !each.equals(target))
                 .forEach(each -> guards.add(check(each, state.entries().get(each))));
-        if (stored.size() > 1 || !target.equals(created)) {
+        if (stored.size() > 1 || !target.equals(key.bytes())) {
             // If the entry is removed meanwhile, another node may create it under the other bytes.
             guards.add(Change.of(target, Condition.PRESENT, Change.Action.CHECK, null));
         }

@@ -111,13 +111,9 @@ final class SessionEntries {
     }
 
     /** Why this node could not end the entries of these writes with their session; empty if it could. */
-    static Optional<String> refusalOf(final EncodedWrites writes, final boolean canRemove) {
+    static Optional<String> refusalOf(final EncodedWrites writes) {
         if (writes.session() == 0 || writes.changes().stream().noneMatch(Change::isOwned)) {
             return Optional.empty();
-        }
-        if (!canRemove) {
-            return Optional.of(
-                    "a node runs a build that does not know the ephemeral entries of clients: upgrade all nodes");
         }
         return writes.changes().stream()
                 .filter(change -> change.isOwned()

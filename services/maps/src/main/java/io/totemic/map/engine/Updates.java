@@ -26,7 +26,6 @@ import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.map.engine.MapSignal.UpdateDue;
 import io.totemic.map.engine.MapSignal.UpdateStep;
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.replicated.engine.Patience;
 import java.time.Duration;
@@ -125,12 +124,10 @@ final class Updates<K, V> {
             return parts.turns.positionOf(key.bytes(), latest.view().self(), ticket);
         }
 
-        /** Beside an older build a claim would only delay the writers that respect it. */
         private boolean needsClaim() {
             return !isClaimUnused
                     && (line.wantsTurn() || !parts.turns.at(key.bytes()).isEmpty())
-                    && position() < 0
-                    && latest.capabilities().has(Capability.TURNS_AT_KEYS);
+                    && position() < 0;
         }
 
         /** The answer to a claim is as good as a read. Without its claim, the line goes on too. */

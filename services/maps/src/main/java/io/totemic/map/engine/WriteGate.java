@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Holds a write of this node back while a function has claimed its key, or until this node has seen what older builds
- * wrote before. Calls that must not overtake that write wait behind it. Usually nothing waits here.
+ * Holds a write of this node back while a function has claimed its key, or until this node has seen the entries that
+ * it replaces. Calls that must not overtake that write wait behind it. Usually nothing waits here.
  */
 final class WriteGate<K, V> {
     /** A call that goes through the gate. */
@@ -126,8 +126,8 @@ final class WriteGate<K, V> {
     /**
      * Like {@link #follow}, for a write.
      *
-     * @param onView empty unless it must see all writes that were answered before, to find the spellings of its keys
-     *     or the unknown fields of its entries
+     * @param onView empty unless it must see all writes that were answered before, to find the unknown fields of
+     *     its entries
      */
     Runnable pass(
             final EncodedWrites writes,

@@ -219,7 +219,7 @@ final class MapStateTest {
     }
 
     @Test
-    void shouldKeepALifetimeWithAndWithoutTheCapability() {
+    void shouldKeepALifetime() {
         final Place version = new Place(1, 1);
         final MapState before =
                 MapState.of(new TreeMap<>(Map.of(bytes("a"), new Stored(bytes("1"), version, 9, ONE))), 4);
@@ -230,8 +230,5 @@ final class MapStateTest {
                         .state()
                         .entries())
                 .containsValue(new Stored(bytes("2"), version, 9, ONE));
-        assertThat(ExplicitLifetime.of(keeping, before))
-                .isEqualTo(new Change(bytes("a"), Condition.ANY, Change.Action.PUT, bytes("2"), 4, true));
-        assertThat(ExplicitLifetime.of(keeping, MapState.EMPTY).ticks()).isEqualTo(100);
     }
 }

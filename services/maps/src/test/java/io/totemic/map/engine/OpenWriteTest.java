@@ -15,7 +15,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapResult;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -92,6 +92,6 @@ final class OpenWriteTest {
     private static MapCommand.Write commandOf(final OpenWrite write, final MapState state) {
         final View<MapState> view = new View<>(state, Place.NONE, Role.SERVING, null, SELF);
         return (MapCommand.Write)
-                write.command(new Observation<>(view, false, false, Optional.empty(), Capabilities.ALL, 0, 0, 0));
+                write.command(new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0));
     }
 }

@@ -86,9 +86,9 @@ final class SessionEntriesTest {
     void shouldRefuseEntriesThatItCouldNotEnd() {
         final Change keeping = new Change(KEY, Condition.ANY, Change.Action.PUT_KEEPING_LIFETIME, KEY, 0, true);
 
-        assertThat(SessionEntries.refusalOf(writesOf(1, PUT), false)).isPresent();
-        assertThat(SessionEntries.refusalOf(writesOf(1, keeping), true)).isPresent();
-        assertThat(SessionEntries.refusalOf(writesOf(0, keeping), false)).isEmpty();
+        assertThat(SessionEntries.refusalOf(writesOf(1, PUT))).isEmpty();
+        assertThat(SessionEntries.refusalOf(writesOf(1, keeping))).isPresent();
+        assertThat(SessionEntries.refusalOf(writesOf(0, keeping))).isEmpty();
     }
 
     private Change removal() {

@@ -4,14 +4,14 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
 import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.engine.core.Demanding;
 import java.util.List;
-import java.util.function.Predicate;
 
 /** What the replicas of a queue apply in one order. */
 public sealed interface QueueCommand {
@@ -26,8 +26,9 @@ public sealed interface QueueCommand {
     /** The same, but a dead job that has the id gives way. */
     record PutOverDead(Put put) implements QueueCommand, Demanding {
         @Override
-        public boolean isReadableWith(final Predicate<Capability> ringHas) {
-            return ringHas.test(Capability.RELEASE_0_7);
+        @MixedWith(Level.V0_6)
+        public boolean isReadableAt(final Level level) {
+            return level.replacesDeadJobs();
         }
     }
 

@@ -4,9 +4,7 @@
  */
 package io.totemic.queue.core;
 
-import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.RetryPolicy;
-import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.core.Starts;
 import io.totemic.replicated.engine.core.Timed;
 
@@ -49,11 +47,6 @@ public record QueueState(
         return isThirdEdition() && outage.isOn();
     }
 
-    /** These terms without what the edition of this queue cannot hold. */
-    public ConsumerTerms storable(final ConsumerTerms terms) {
-        return new Step(this, Place.NONE).storable(terms);
-    }
-
     /** A claim without a limit needs no ticks. */
     @Override
     public boolean isTimed() {
@@ -88,20 +81,6 @@ public record QueueState(
     /** The memory of consumers and their claims, which the limit of the queue does not count. */
     public long consumerBytes() {
         return consumers.bytes() + CLAIM_BYTES * jobs.in(Phase.CLAIMED).size();
-    }
-
-    /** The state as an older build gets it. The round that follows the transfer makes all replicas go back too. */
-    public QueueState inFirstEdition() {
-        final Step step = new Step(this, Place.NONE);
-        step.chooseEdition(false, false);
-        return step.toState();
-    }
-
-    /** The same for a build that knows the second edition. */
-    public QueueState beforeThirdEdition() {
-        final Step step = new Step(this, Place.NONE);
-        step.chooseEdition(isSecondEdition(), false);
-        return step.toState();
     }
 
     public QueueState with(final JobTable otherJobs, final ConsumerTable otherConsumers) {

@@ -53,9 +53,6 @@ public final class ScheduleGuard {
      * @return whether such a consumer may make its first offer
      */
     public boolean onState(final QueueState state, final GroupMember self, final boolean isNeeded) {
-        if (!state.isSecondEdition() && isNeeded) {
-            return true;
-        }
         final StoredConsumer stored = state.consumers().byId().get(new ConsumerId(self, NUMBER));
         if (!isNeeded) {
             firstTick = null;

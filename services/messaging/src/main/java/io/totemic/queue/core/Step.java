@@ -55,6 +55,7 @@ final class Step {
         return outage != null;
     }
 
+    /** These terms without what the edition of this queue cannot hold. */
     ConsumerTerms storable(final ConsumerTerms terms) {
         if (isThirdEdition()) {
             return terms;
@@ -62,7 +63,7 @@ final class Step {
         return isSecondEdition() ? terms.withoutRetryTime() : terms.basic();
     }
 
-    /** Going back drops all that an older build cannot hold. */
+    /** Only a round in a stored log goes back. That drops all that the earlier edition cannot hold. */
     void chooseEdition(final boolean isSecond, final boolean isThird) {
         if (isSecond && isThird) {
             outage = isThirdEdition() ? outage : Outage.NONE;

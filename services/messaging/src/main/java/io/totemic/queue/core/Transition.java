@@ -17,8 +17,9 @@ import org.pcollections.TreePMap;
 
 /**
  * One step of a queue: a command or a change of the members, and then all that has become possible by it. Stored logs
- * are replayed by these rules, so a later build must not change what they do. Each round chooses the latest of three
- * editions that all members have. The rows with a star begin with the second, and those with a plus with the third.
+ * are replayed by these rules, so a later build must not change what they do. Each round chooses the third edition,
+ * and the first two only replay the logs that releases before 0.6 have stored. The rows with a star begin with the
+ * second, and those with a plus with the third.
  *
  * <pre>
  * phase      event                                 next phase

@@ -97,7 +97,7 @@ public final class Worker {
         }
         isAdopting = false;
         if (!isAnnouncing) {
-            announcement(stored, state.storable(terms), isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
+            announcement(stored, isClosed ? 0 : Math.max(0, slots - unclaimedHandlers))
                     .ifPresent(command -> {
                         isAnnouncing = true;
                         out.announce(command);
@@ -134,8 +134,7 @@ public final class Worker {
                 && terms.policy().hasDefaultLimit();
     }
 
-    private Optional<QueueCommand> announcement(
-            final StoredConsumer stored, final ConsumerTerms storable, final int offered) {
+    private Optional<QueueCommand> announcement(final StoredConsumer stored, final int offered) {
         if (isClosed && stored == null) {
             return Optional.empty();
         }
@@ -147,7 +146,7 @@ public final class Worker {
         final boolean isKnown = stored != null
                 && stored.slots() == offered
                 && stored.isLeaving() == isClosed
-                && stored.terms().equals(storable);
+                && stored.terms().equals(terms);
         return isKnown && ended.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new QueueCommand.Offer(

@@ -4,7 +4,6 @@
  */
 package io.totemic.queue.engine;
 
-import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.queue.Delivery;
 import io.totemic.queue.core.ConsumerId;
@@ -35,7 +34,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
 
 /**
  * The {@link Worker}s of one node, or of one of its guests, with their deliveries. Their settlements go out in batches.
@@ -43,14 +41,12 @@ import org.slf4j.Logger;
  */
 final class LocalConsumers {
 
-    private static final Logger QUEUE = NodeLoggers.get("totemic.QUEUE");
     private static final int BATCH_MAX = 512;
 
     private final class Local implements Worker.Effects, Delivery.Line {
         private final QueueSignal.Consume wish;
         private final Worker worker;
         private boolean isAdopting;
-        private boolean hasWarned;
 
         Local(final QueueSignal.Consume wish) {
             this.wish = wish;
@@ -69,12 +65,6 @@ final class LocalConsumers {
 
         void onState(final QueueState state, final GroupMember member) {
             worker.onState(state, member);
-            if (!state.isSecondEdition() && !hasWarned && needsSecondEdition(wish.terms())) {
-                hasWarned = true;
-                QUEUE.warn(
-                        "A consumer declares repeated jobs, lets dead jobs expire, or sets the pause after a loss. That"
-                                + " has no effect until all nodes are upgraded");
-            }
             if (isAdopting) {
                 isAdopting = false;
                 wish.receiver().onAdopted();
@@ -147,11 +137,6 @@ final class LocalConsumers {
         this.self = self;
         this.replica = replica;
         this.send = send;
-    }
-
-    private static boolean needsSecondEdition(final ConsumerTerms terms) {
-        return terms.repeats() != null
-                || !terms.policy().withRetryTime(null).equals(terms.policy().basic());
     }
 
     private void add(final QueueSignal.Consume wish) {

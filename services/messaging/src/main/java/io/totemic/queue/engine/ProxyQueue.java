@@ -224,7 +224,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
             return put;
         }
         final var overDead = new QueueCommand.PutOverDead(put);
-        return overDead.isReadableWith(replica.latest().orElseThrow().capabilities()::has) ? overDead : put;
+        return overDead.isReadableAt(replica.latest().orElseThrow().level()) ? overDead : put;
     }
 
     private Placed placeOf(final QueueResult result) {

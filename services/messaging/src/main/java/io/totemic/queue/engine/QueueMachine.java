@@ -82,16 +82,6 @@ record QueueMachine(Supplier<StateLimit> limit, ShownValues values, LongRuns lon
     }
 
     @Override
-    public QueueState beforeThirdEdition(final QueueState state) {
-        return state.beforeThirdEdition();
-    }
-
-    @Override
-    public QueueState inFirstEdition(final QueueState state) {
-        return state.inFirstEdition();
-    }
-
-    @Override
     public Map<GroupMember, Long> consumersOf(final QueueState state) {
         return state.consumers()
                 .ofApplications()

@@ -28,7 +28,7 @@ import org.pcollections.TreePSet;
 
 /**
  * What later editions of the rules append to the parts of a {@linkplain QueueStateCodec snapshot}. Its head has
- * format 2 or 3, so that an older build refuses it instead of replaying the log by the wrong rules. {@link QueueCodecs}
+ * format 2 or 3, which names the edition by which the log behind it is replayed. {@link QueueCodecs}
  * explains the notation.
  *
  * <pre>

@@ -14,7 +14,7 @@ public sealed interface TopicCommand {
      * Adds an event.
      *
      * @param roomBytes the size to which the budget lets the topic grow, as the sender sees it
-     * @param confirmed how far the log was confirmed at the first attempt; {@link Place#NONE} beside an older build
+     * @param confirmed how far the log was confirmed at the first attempt; {@link Place#NONE} in some stored logs
      * @param keepBytes makes the command a {@link Trim} too, unless it is {@link #KEEP_ALL}. Only releases 0.5 and
      *     0.6 send another value
      */

@@ -14,7 +14,6 @@ import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.memory.StateLimit;
 import io.totemic.messaging.ShownValues;
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedType;
@@ -224,13 +223,8 @@ public final class ProxyTopic implements TopicStore, OpenState {
                     confirmed.compareAndSet(null, state.last());
                     final long paddingBytes =
                             services.budget().bytesOf(state.log().padding());
-                    final Observation<TopicState> now = replica.latest().orElseThrow();
                     final long roomBytes = limit(Retention.BYTES_MAX).forWrite(paddingBytes);
-                    return new TopicCommand.Publish(
-                            key,
-                            value,
-                            roomBytes,
-                            now.capabilities().has(Capability.CONFIRMED_EVENTS) ? confirmed.get() : Place.NONE);
+                    return new TopicCommand.Publish(key, value, roomBytes, confirmed.get());
                 },
                 guest);
     }

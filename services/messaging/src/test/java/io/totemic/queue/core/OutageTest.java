@@ -231,8 +231,7 @@ final class OutageTest {
 
     @ParameterizedTest
     @CsvSource({"1, 60, 15, 5", "1, 60, 16, 6", "1, 60, 3600, 66", "10, 10, 25, 4", "0, 0, 5, 2147483647"})
-    void shouldGiveOlderBuildsAttemptsThatFillTheTime(
-            final int first, final int max, final int seconds, final int expected) {
+    void shouldCountTheAttemptsThatFillTheTime(final int first, final int max, final int seconds, final int expected) {
         assertThat(new RetryPolicy(30, 5, first, max)
                         .withRetryTime(seconds)
                         .withAttemptsForItsTime()

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,8 +45,7 @@ final class WorkerTest implements Worker.Effects {
         a late return acknowledges nothing     | a tick tick tick done  | a1 lost a2  | a
         nor does one after a supposed loss     | a cut done             | a1 lost a1  | a
         whole work counts after a supposed loss | a cut whole           | a1 lost     | ''
-        and after a real one                   | second a tick tick tick whole | a1 lost | ''
-        an early return still does not         | second a tick tick tick done  | a1 lost a2 | a
+        and after a real one                   | a tick tick tick whole | a1 lost     | ''
         a cancelled job keeps its slot         | a b cancel             | a1 lost     | b
         a closed worker finishes its job       | a b close done         | a1 over     | b
         a worker that was dropped offers again | drop a                 | a1          | a
@@ -56,7 +56,7 @@ final class WorkerTest implements Worker.Effects {
             switch (event) {
                 case "done" -> worker.onHandled(running, JobEnd.of(Ending.DONE, ""));
                 case "whole" -> worker.onHandled(running, JobEnd.WHOLE);
-                case "second" -> chooseSecondEdition();
+
                 case "fail" -> worker.onHandled(running, JobEnd.of(Ending.FAILED, ""));
                 case "cut" -> worker.onCutOff();
                 case "close" -> worker.close();
@@ -76,9 +76,10 @@ final class WorkerTest implements Worker.Effects {
         assertThat(String.join(" ", state.jobs().byId().keySet())).isEqualTo(left);
     }
 
-    private void chooseSecondEdition() {
+    @BeforeEach
+    void holdRound() {
         final Transition round = new Transition(state, new Place(1, ++index));
-        round.retain(Set.of(SELF), true, false);
+        round.retain(Set.of(SELF), true, true);
         state = round.finish();
     }
 

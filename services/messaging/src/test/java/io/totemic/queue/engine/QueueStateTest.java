@@ -82,7 +82,7 @@ final class QueueStateTest {
 
     /** The same for the second edition, from which some rounds go back to the first. */
     @Test
-    void shouldKeepTheSecondEditionAndFallBackToWhatAnOlderBuildReads() {
+    void shouldKeepTheSecondEditionForStoredLogs() {
         final Random random = new Random(88);
         final CRC32 checksum = new CRC32();
         final Set<Phase> seen = EnumSet.noneOf(Phase.class);
@@ -104,9 +104,11 @@ final class QueueStateTest {
             state = direct.state();
             if (random.nextInt(50) == 0) {
                 final QueueState back = MACHINE.retain(state, new TreeSet<>(Set.of(sender)), place);
-                assertThat(STATES.encode(back))
-                        .isEqualTo(STATES.encode(
-                                MACHINE.retain(asOlderBuildReads(state), new TreeSet<>(Set.of(sender)), place)));
+                assertThat(STATES.encode(back)[Integer.BYTES])
+                        .as("the format of the head")
+                        .isOne();
+                assertThat(STATES.decode(STATES.encode(back)).jobs().byId())
+                        .isEqualTo(back.jobs().byId());
                 state = random.nextInt(5) == 0
                         ? back
                         : MACHINE.retain(state, new TreeSet<>(Set.of(sender, LogEntry.Agreed.SECOND_EDITION)), place);
@@ -122,7 +124,7 @@ final class QueueStateTest {
 
     /** The same for the third edition, from which some rounds go back to the second. */
     @Test
-    void shouldKeepTheThirdEditionAndFallBackToWhatReleaseFiveReads() {
+    void shouldKeepTheThirdEditionAndGoBackAsStoredLogsDo() {
         final Random random = new Random(6);
         final CRC32 checksum = new CRC32();
         final GroupMember sender = new GroupMember(NodeId.of(1), 1);
@@ -142,11 +144,10 @@ final class QueueStateTest {
             state = MACHINE.apply(state, command, sender, place).state();
             assertThat(STATES.encode(loaded)).isEqualTo(STATES.encode(state));
             if (index % 100 == 1) {
-                final byte[] older = STATES.encode(MACHINE.beforeThirdEdition(state));
                 final QueueState back = MACHINE.retain(state, second, place);
-                assertThat(older[Integer.BYTES]).as("the format of the head").isLessThan((byte) 3);
-                assertThat(STATES.encode(MACHINE.retain(STATES.decode(older), second, place)))
-                        .isEqualTo(STATES.encode(back));
+                assertThat(STATES.encode(back)[Integer.BYTES])
+                        .as("the format of the head")
+                        .isLessThan((byte) 3);
                 state = index % 1_000 == 901 ? back : MACHINE.retain(state, third, place);
             }
             assertConsistent(state);
@@ -171,12 +172,6 @@ final class QueueStateTest {
                     offer.consumer(), offer.slots(), offer.seenSlots(), offer.isLeaving(), timed, offer.ended());
         }
         return command;
-    }
-
-    private static QueueState asOlderBuildReads(final QueueState state) {
-        final byte[] sent = STATES.encode(MACHINE.inFirstEdition(state));
-        assertThat(sent[Integer.BYTES]).as("the format of the head").isOne();
-        return STATES.decode(sent);
     }
 
     private static QueueCommand enriched(final QueueCommand command, final QueueState state, final Random random) {

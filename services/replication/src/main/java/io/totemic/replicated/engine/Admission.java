@@ -9,8 +9,9 @@ import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.async.PendingWrite;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -26,7 +27,6 @@ import io.totemic.replicated.engine.core.Demanding;
 import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Standing;
-import io.totemic.replicated.engine.core.Upkeep;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -160,9 +160,7 @@ final class Admission<S, C, R> {
         for (final CallInOrder.Item<C> item : call.commands()) {
             final long request = clients.line().add(call.series(), item.call());
             clients.line().scopes().add(request, item.scope());
-            final boolean isFit = areSafe
-                    && !isForOtherRing(item.command())
-                    && (item.spacers().isEmpty() || core.ringHas(Capability.THIRD_EDITION));
+            final boolean isFit = areSafe && !isForOtherRing(item.command());
             if (ended.isEmpty() && (!isFit || clients.line().isBroken() || core.standing() != Standing.SERVING)) {
                 clients.answerCommand(request, new TryAgain<>());
             } else if (unstorable.isPresent() && item.isWrite()) {
@@ -177,13 +175,12 @@ final class Admission<S, C, R> {
         }
     }
 
-    /** The client may have made the command before it saw that an older build has joined. */
+    /** The client may have made the command before it saw that a node of 0.6 has joined. */
+    @MixedWith(Level.V0_6)
     private boolean isForOtherRing(final C command) {
         return command instanceof RepeatableMachine.Numbered<?> numbered
-                && ((numbered.guest() != null && !core.ringHas(Capability.LASTING_SESSIONS))
-                        || (numbered.upkeep() != null && !Upkeep.isKnownTo(core::ringHas))
-                        || (numbered.command() instanceof Demanding demanding
-                                && !demanding.isReadableWith(core::ringHas)));
+                && numbered.command() instanceof Demanding demanding
+                && !demanding.isReadableAt(core.level());
     }
 
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {

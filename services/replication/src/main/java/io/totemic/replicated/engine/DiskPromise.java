@@ -4,7 +4,8 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.protocol.Capability;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -28,8 +29,9 @@ record DiskPromise(Replica core, StartingReplica.Resources resources) {
     }
 
     /** There {@code of} means memory, and a service that uses it must go on serving while it is upgraded. */
+    @MixedWith(Level.V0_6)
     private boolean isBesideRelease06() {
-        return !core.ringHas(Capability.RELEASE_0_7);
+        return !core.level().keepsDiskPromises();
     }
 
     /** Why a write is not sent; empty if it may be. */

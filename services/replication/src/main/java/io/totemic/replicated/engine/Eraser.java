@@ -59,11 +59,9 @@ final class Eraser<S, C, R> {
             line.acknowledge();
         } else if (message instanceof Erased<S, C, R> erased) {
             here = erased;
-            if (erasure.isConfirmable()) {
-                group.port()
-                        .multicastOnCredit(
-                                List.of(erasure.report(erased.failure() == null).encode()), () -> {});
-            }
+            group.port()
+                    .multicastOnCredit(
+                            List.of(erasure.report(erased.failure() == null).encode()), () -> {});
         }
         hasEnded = (here != null && erasure.isOver())
                 || message instanceof ErasureOverdue<S, C, R>
@@ -79,10 +77,6 @@ final class Eraser<S, C, R> {
         final NodeSet nodes = erasure.unconfirmed();
         if (here != null && here.failure() != null) {
             return partly(", but its files remain on this node: " + here.failure());
-        }
-        if (!erasure.isConfirmable()) {
-            return partly(
-                    " on this node, but a node of the ring runs a build that does not confirm that it has erased it");
         }
         return nodes.isEmpty()
                 ? ServiceEnd.DESTROYED

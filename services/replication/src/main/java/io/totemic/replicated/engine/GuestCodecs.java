@@ -27,8 +27,8 @@ import java.util.function.ToLongFunction;
 import org.pcollections.TreePMap;
 
 /**
- * Puts what concerns {@link Guests} before the bytes of a command or a state. Without guests the bytes stay as all
- * builds know them, and with guests an older build refuses them. Big-endian:
+ * Puts what concerns {@link Guests} before the bytes of a command or a state. Without guests nothing is put
+ * there. Big-endian:
  *
  * <pre>
  * identity  key i64, epoch i64, timeout in ms i32, length u8, name in UTF-8

@@ -71,14 +71,10 @@ record GuestRules<S, C, R>(HostingMachine<S, C, R> machine) {
                 state.withState(applied.state()).with(guests), new Result<>(command.client(), true, applied.result()));
     }
 
-    /**
-     * An older build takes all guests for lost replicas, so in a round with one all others must do the same. They also
-     * do when a life begins.
-     */
+    /** A round without the mark takes all guests for lost replicas. It begins a life, or is in a stored log. */
     Remembered<S, R> retain(final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         if (!stayed.contains(LogEntry.Agreed.GUESTS)) {
-            return state.withState(machine.forOlderBuild(machine.retain(state.state(), stayed, place)))
-                    .with(Guests.none());
+            return state.withState(machine.retain(state.state(), stayed, place)).with(Guests.none());
         }
         final SortedSet<GroupMember> owners = new TreeSet<>(stayed);
         state.guests().byKey().values().forEach(guest -> owners.add(guest.member()));

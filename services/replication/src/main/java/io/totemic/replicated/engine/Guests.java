@@ -30,7 +30,6 @@ import org.pcollections.TreePMap;
  * orphan     attach by its node, in its epoch    hosted by the sender
  * any        revoke                              the same, but no attach or command counts any more
  * any        end at its place, or by its client  (none)
- * any        round with an older build           (none)
  * any        round that begins a new life        (none)
  * </pre>
  *

@@ -33,11 +33,6 @@ public interface HostingMachine<S, C, R> extends InspectableMachine<S, C, R> {
         return 0;
     }
 
-    /** The state without what only builds with capability 39 can hold. */
-    default S forOlderBuild(final S state) {
-        return state;
-    }
-
     /** Like {@link #contentOf(Object)}, with a function that finds the session behind an owner. */
     default Content contentOf(final S state, final Function<GroupMember, Optional<GuestView>> guests) {
         return contentOf(state);

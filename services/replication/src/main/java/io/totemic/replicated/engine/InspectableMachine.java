@@ -69,34 +69,14 @@ public interface InspectableMachine<S, C, R> extends StateMachine<S, C, R> {
         return List.of();
     }
 
-    /** The state as it is sent to a build that knows no guests. The next round removes them in any case. */
-    default S withoutGuests(final S state) {
-        return state;
-    }
-
     /** Whether {@link #retain} follows other rules when those that stayed include the mark of the second edition. */
     default boolean hasEditions() {
         return false;
     }
 
-    /** The state as it is sent to a build that knows only the first edition. */
-    default S inFirstEdition(final S state) {
-        return state;
-    }
-
-    /** The state as it is sent to a build that does not know the third edition. */
-    default S beforeThirdEdition(final S state) {
-        return state;
-    }
-
     /** Whether the limit of this state is stored with it, so that all nodes know it. */
     default boolean storesLimit(final S state) {
         return false;
-    }
-
-    /** The state as it is sent to a build that stores no limits. The next round removes the limit in any case. */
-    default S withoutLimit(final S state) {
-        return state;
     }
 
     /** The size of a state. Called after each command. */

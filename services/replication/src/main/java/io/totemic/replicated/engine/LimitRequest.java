@@ -23,13 +23,6 @@ public record LimitRequest<S, C, R>(long limitBytes, Consumer<Answer<R>> client)
     }
 
     @Override
-    public Optional<String> refusalOn(final Observation<S> replica) {
-        return Upkeep.isKnownTo(replica.capabilities()::has)
-                ? Optional.empty()
-                : Optional.of("a node runs a build that stores no limits: upgrade all nodes");
-    }
-
-    @Override
     public void answer(final Answer<R> answer) {
         client.accept(answer);
     }

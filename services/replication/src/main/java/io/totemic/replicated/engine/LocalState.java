@@ -282,14 +282,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
-        S sent = state;
-        if (machine instanceof InspectableMachine<S, C, R> inspectable) {
-            sent = effect.isThirdEdition() ? sent : inspectable.beforeThirdEdition(sent);
-            sent = effect.isSecondEdition() ? sent : inspectable.inFirstEdition(sent);
-            sent = effect.hasGuests() ? sent : inspectable.withoutGuests(sent);
-            sent = effect.hasUpkeep() ? sent : inspectable.withoutLimit(sent);
-        }
-        snapshots.take(effect.round(), sent);
+        snapshots.take(effect.round(), state);
     }
 
     @Override

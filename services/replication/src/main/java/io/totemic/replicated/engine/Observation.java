@@ -5,7 +5,8 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.calls.ServiceEnd;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.Optional;
 
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param isLost whether only an operator can make it serve
  * @param isNew whether it has never begun, and waits for other nodes to open it
  * @param ended why it will never serve again; empty if it may
- * @param capabilities those of its ring
+ * @param level that of its ring; the oldest one before the first ring
  * @param ownAbsences the number of its last absence that it knows of; see {@link Absences}
  * @param otherAbsences how often another replica has begun to stand aside
  * @param replacements how often its state has been replaced by one that may not continue it
@@ -26,28 +27,15 @@ public record Observation<S>(
         boolean isLost,
         boolean isNew,
         Optional<ServiceEnd> ended,
-        Capabilities capabilities,
+        @MixedWith(Level.V0_6) Level level,
         long ownAbsences,
         long otherAbsences,
         long replacements,
         long limitBytes) {
 
-    /** Without a limit. */
-    public Observation(
-            final ReplicatedStateMachine.View<S> view,
-            final boolean isLost,
-            final boolean isNew,
-            final Optional<ServiceEnd> ended,
-            final Capabilities capabilities,
-            final long ownAbsences,
-            final long otherAbsences,
-            final long replacements) {
-        this(view, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements, 0);
-    }
-
     <T> Observation<T> with(final T state, final long storedLimit) {
         final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
         return new Observation<>(
-                shown, isLost, isNew, ended, capabilities, ownAbsences, otherAbsences, replacements, storedLimit);
+                shown, isLost, isNew, ended, level, ownAbsences, otherAbsences, replacements, storedLimit);
     }
 }

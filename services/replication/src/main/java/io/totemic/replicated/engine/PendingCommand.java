@@ -5,7 +5,6 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.RareBranch;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -102,15 +101,7 @@ final class PendingCommand<S, C, R> {
             RareBranch.WRITE_OUTLIVES_ITS_LOCK.reach();
             return Optional.of(mayBeExecuted ? new Unknown<>(LockScope.LOST) : new TryAgain<>(LockScope.LOST));
         }
-        if ((request instanceof AboutGuest<S, C, R> || request.guest().isPresent())
-                && !replica.capabilities().has(Capability.LASTING_SESSIONS)) {
-            return Optional.of(notDone(GuestCommand.Refusal.NOT_HOSTED));
-        }
-        return request.refusalOn(replica)
-                .or(() -> request.spacers()
-                        .filter(spacers -> !replica.capabilities().has(Capability.THIRD_EDITION))
-                        .map(spacers -> "a node runs a release that cannot spare revisions: upgrade all nodes"))
-                .map(why -> mayBeExecuted ? new Unknown<>(why) : new Refused<>(why));
+        return request.refusalOn(replica).map(why -> mayBeExecuted ? new Unknown<>(why) : new Refused<>(why));
     }
 
     private Answer<R> notDone(final GuestCommand.Refusal refusal) {

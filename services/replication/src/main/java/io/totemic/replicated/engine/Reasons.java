@@ -98,12 +98,8 @@ record Reasons(String group, NodeSet configured, int waitingBytesMax, Optional<P
             return "the state belongs to cluster " + core.rounds().replicaSet().cluster()
                     + ", and the nodes do not agree that this is theirs: start more of them";
         }
-        return core.rounds().isBesideOlderBuild()
-                ? "the state is durable, and a node of the ring is too old for that: upgrade or stop it"
-                : "the replicas are agreeing on the most recent state, or it is being transferred"
-                        + core.sickNodes().stream()
-                                .map(sick -> "; " + sick.sentence())
-                                .collect(Collectors.joining());
+        return "the replicas are agreeing on the most recent state, or it is being transferred"
+                + core.sickNodes().stream().map(sick -> "; " + sick.sentence()).collect(Collectors.joining());
     }
 
     /** Why the state of this replica is neither used nor changed, and what an operator can do. */

@@ -6,7 +6,6 @@ package io.totemic.replicated.engine;
 
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
@@ -81,7 +80,6 @@ public final class Reception<S, C, R> {
     private Guests<R> guests = Guests.none();
     private GroupMember self;
     private boolean isServing;
-    private boolean isSupported;
     private boolean isTickDue;
     private boolean wasInForce;
     private long tickedAtNs;
@@ -152,11 +150,9 @@ public final class Reception<S, C, R> {
         wasInForce &= isServing;
         observation.ended().ifPresent(this::end);
         if (isServing) {
-            final boolean wasSupported = isSupported;
             guests = now;
             self = observation.view().self();
-            isSupported = observation.capabilities().has(Capability.LASTING_SESSIONS);
-            if (isNews || wasSupported != isSupported) {
+            if (isNews) {
                 List.copyOf(stays.values()).forEach(this::review);
                 tickSoon();
             }
@@ -205,9 +201,6 @@ public final class Reception<S, C, R> {
     private Visit.Standing standingOf(final Stay stay, final Guest guest) {
         final Visit visit = stay.visit;
         final long epoch = visit.identity().epoch();
-        if (!isSupported) {
-            return Visit.Standing.UNSUPPORTED;
-        }
         if (guest == null
                 || visit.member().filter(known -> !known.equals(guest.member())).isPresent()) {
             return stay.wasAttached || visit.member().isPresent() ? Visit.Standing.ABSENT : Visit.Standing.ATTACHING;

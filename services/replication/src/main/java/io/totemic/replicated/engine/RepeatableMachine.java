@@ -149,35 +149,13 @@ final class RepeatableMachine<S, C, R>
     }
 
     @Override
-    public Remembered<S, R> withoutGuests(final Remembered<S, R> state) {
-        return rules == null
-                ? state
-                : state.withState(rules.machine().forOlderBuild(state.state())).with(Guests.none());
-    }
-
-    @Override
     public boolean hasEditions() {
         return rules != null && rules.machine().hasEditions();
     }
 
     @Override
-    public Remembered<S, R> beforeThirdEdition(final Remembered<S, R> state) {
-        return rules == null ? state : state.withState(rules.machine().beforeThirdEdition(state.state()));
-    }
-
-    @Override
-    public Remembered<S, R> inFirstEdition(final Remembered<S, R> state) {
-        return rules == null ? state : state.withState(rules.machine().inFirstEdition(state.state()));
-    }
-
-    @Override
     public boolean storesLimit(final Remembered<S, R> state) {
         return state.limitBytes() > 0;
-    }
-
-    @Override
-    public Remembered<S, R> withoutLimit(final Remembered<S, R> state) {
-        return state.withLimit(0);
     }
 
     @Override
@@ -258,9 +236,11 @@ final class RepeatableMachine<S, C, R>
     @Override
     public Remembered<S, R> retain(
             final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
-        return rules == null
-                ? new Remembered<>(machine.retain(state.state(), stayed, place), state.answered())
-                : rules.retain(stayed.contains(LogEntry.Agreed.UPKEEP) ? state : withoutLimit(state), stayed, place);
+        if (rules == null) {
+            return new Remembered<>(machine.retain(state.state(), stayed, place), state.answered());
+        }
+        // Only a round in a stored log can lack this mark.
+        return rules.retain(stayed.contains(LogEntry.Agreed.UPKEEP) ? state : state.withLimit(0), stayed, place);
     }
 
     @Override

@@ -9,7 +9,6 @@ import io.totemic.ByteGroup;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.memory.Footprint;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.QuorumLease;
@@ -115,8 +114,6 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private boolean hasChanged;
     private boolean isMember;
     private boolean hasLeft;
-
-    private Capabilities capabilities = Capabilities.NONE;
 
     /** Why this replica will never serve again; empty if it may. */
     private Optional<ServiceEnd> ended = Optional.empty();
@@ -484,7 +481,6 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
 
     private void onConfiguration(final MemberEvent.ConfigurationChanged changed) {
         hasChanged |= core.ring() == null;
-        capabilities = changed.configuration().capabilities();
         resources.services().resources().fencingTokens().olderNodes().onRing(changed.configuration());
         recovery.onRing(changed.configuration());
         core.onShown(clients.version());
@@ -514,10 +510,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         (core.shortage() != null && core.shortage().isLost()) || report.cannotBegin(),
                         report.isFirstStart(),
                         ended,
-                        capabilities,
+                        core.level(),
                         core.ownAbsences(),
                         core.otherAbsences(),
-                        local.replacements()));
+                        local.replacements(),
+                        0));
     }
 
     private void applyEffects() {
@@ -652,7 +649,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         if (ended.isEmpty()) {
             report.onStanding(effect.standing());
             if (usage == Usage.LEASED_READS) {
-                report.checkLeasedReads(capabilities);
+                report.checkLeasedReads();
             }
         }
     }

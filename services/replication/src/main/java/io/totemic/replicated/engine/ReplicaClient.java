@@ -7,11 +7,9 @@ package io.totemic.replicated.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.async.LockScope;
-import io.totemic.budget.Fill;
 import io.totemic.calls.PendingCalls;
 import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
-import io.totemic.log.NodeLoggers;
 import io.totemic.memory.SendCredit;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.protocol.RareBranch;
@@ -32,7 +30,6 @@ import io.totemic.replicated.engine.RepeatableMachine.Result;
 import io.totemic.replicated.engine.ReplicaSignal.CallExecute;
 import io.totemic.replicated.engine.ReplicaSignal.CallInOrder;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
-import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
@@ -53,7 +50,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.slf4j.Logger;
 
 /**
  * The one way from a service to its replica: numbers, bounds, batches and repeats the calls of this node. Commands are
@@ -65,7 +61,6 @@ import org.slf4j.Logger;
  */
 public final class ReplicaClient<S, C, R> {
     private static final String CHILD = "replica";
-    private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     private static final Duration PAUSE = Duration.ofMillis(20);
 
     /** After so long without an answer, the credit of these commands goes to the other states of the node. */
@@ -435,13 +430,6 @@ public final class ReplicaClient<S, C, R> {
 
     private void onObserved(final Observation<Remembered<S, R>> observation) {
         final Remembered<S, R> shown = observation.view().state();
-        if (latest != null && latest.limitBytes() > 0 && shown.limitBytes() == 0 && lacksUpkeep(observation)) {
-            REPLICA.warn(
-                    "{}: its limit of {} is gone, because a node runs a build that stores none. Set it again when all"
-                            + " nodes are upgraded",
-                    type.group(),
-                    Fill.of(latest.limitBytes()));
-        }
         latest = observation.with(shown.state(), shown.limitBytes());
         patience.inVain(latest.isLost());
         if (ended.isEmpty()) {
@@ -452,10 +440,6 @@ public final class ReplicaClient<S, C, R> {
         observer.accept(latest);
         latest.ended().ifPresent(this::end);
         resume();
-    }
-
-    private static boolean lacksUpkeep(final Observation<?> observation) {
-        return observation.view().isServing() && !Upkeep.isKnownTo(observation.capabilities()::has);
     }
 
     private void onNamed(final Answer<Result<R>> answer) {

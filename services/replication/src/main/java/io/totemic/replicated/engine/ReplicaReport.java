@@ -5,8 +5,6 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -141,8 +139,7 @@ final class ReplicaReport {
                         .log("{}: serving on ring {}", group, core.ring());
                 hasWarned = false;
             }
-            case CATCHING_UP ->
-                logNotServing(core.rounds().isBesideOlderBuild() ? Level.WARN : Level.DEBUG, "catching up", reason);
+            case CATCHING_UP -> logNotServing(Level.DEBUG, "catching up", reason);
             case FORGOTTEN -> {
                 final boolean isRoutine = isFirstStart() || isDormant();
                 logNotServing(isRoutine ? NodeLoggers.routine() : Level.WARN, "refusing commands", reason);
@@ -296,9 +293,9 @@ final class ReplicaReport {
     }
 
     /** The replica is set to leased reads. */
-    void checkLeasedReads(final Capabilities ofRing) {
-        if (core.standing() == Standing.SERVING && !(core.allowsLeasedReads() && ofRing.has(Capability.PULSES))) {
-            REPLICA.warn("{}: reads are ordered until all nodes are set to leased reads, and support them", group);
+    void checkLeasedReads() {
+        if (core.standing() == Standing.SERVING && !core.allowsLeasedReads()) {
+            REPLICA.warn("{}: reads are ordered until all nodes are set to leased reads", group);
         }
     }
 

@@ -6,7 +6,6 @@ package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
-import io.totemic.replicated.engine.core.Demanding;
 import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
@@ -55,7 +54,7 @@ public interface Request<S, C, R> {
         return Optional.empty();
     }
 
-    /** Why the command cannot be sent to the members that this replica has now; empty if it can. */
+    /** Why the command cannot be sent in the state that this replica has now; empty if it can. */
     default Optional<String> refusalOn(final Observation<S> replica) {
         return Optional.empty();
     }
@@ -79,13 +78,6 @@ public interface Request<S, C, R> {
             Optional<GuestCall> guest,
             Consumer<Answer<R>> client)
             implements Request<S, C, R> {
-
-        @Override
-        public Optional<String> refusalOn(final Observation<S> replica) {
-            return command instanceof Demanding demanding && !demanding.isReadableWith(replica.capabilities()::has)
-                    ? Optional.of("a node runs a build that does not know this command: upgrade all nodes")
-                    : Optional.empty();
-        }
 
         @Override
         public C command(final Observation<S> replica) {

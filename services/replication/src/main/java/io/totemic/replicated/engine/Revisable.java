@@ -5,8 +5,8 @@
 package io.totemic.replicated.engine;
 
 /**
- * A request whose command may have to be replaced by another one. Maps need this for keys that older builds have
- * spelled differently: a write that has chosen the wrong spelling changes nothing, and is made anew.
+ * A request whose command may have to be replaced by another one. Maps need this for keys that releases 0.1 to
+ * 0.3 have stored under other bytes: a write that has chosen the wrong spelling changes nothing, and is made anew.
  */
 public interface Revisable<S, C, R> extends Request<S, C, R> {
     /** On the wire, the numbers of two calls leave room for so many revisions of the first. */

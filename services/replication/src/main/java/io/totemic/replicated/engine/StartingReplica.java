@@ -9,7 +9,7 @@ import io.totemic.calls.ServiceEnd;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.Account;
 import io.totemic.memory.HeavyWork;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.quorum.VoteQuorum;
@@ -445,7 +445,7 @@ final class StartingReplica<S, C, R> {
         resources.kept().ifPresent(Keeping.Note::onRead);
         resources.registration().stuck(refusal);
         final Optional<ServiceEnd> ended = Optional.of(ServiceEnd.Kind.FAILED.because(refusal));
-        client.show(new Observation<>(emptyView(), false, false, ended, Capabilities.NONE, 0, 0, 0));
+        client.show(new Observation<>(emptyView(), false, false, ended, Level.V0_6, 0, 0, 0, 0));
         client.flush();
         return early.unstash(behavior(), early.size(), message -> message);
     }

@@ -107,7 +107,7 @@ public final class TickTimer<S, C, R> {
             final long before = pace.next();
             final int strideBefore = stride;
             pace.onState(time, clock.nowNs());
-            stride = mayLeap(observation) && !isLeaving ? Pace.strideOf(time, firstTick) : 1;
+            stride = mayLeap() && !isLeaving ? Pace.strideOf(time, firstTick) : 1;
             if (pace.next() != before && isHolding()) {
                 withdraw();
             }
@@ -117,8 +117,8 @@ public final class TickTimer<S, C, R> {
         }
     }
 
-    private boolean mayLeap(final Observation<S> observation) {
-        return machine instanceof HostingMachine<?, ?, ?> && Upkeep.isKnownTo(observation.capabilities()::has);
+    private boolean mayLeap() {
+        return machine instanceof HostingMachine<?, ?, ?>;
     }
 
     /** Proposes the ticks that were put off, so that the next command does not count from a time that is long past. */
@@ -275,7 +275,7 @@ public final class TickTimer<S, C, R> {
 
         @Override
         public Optional<Upkeep> upkeep(final Observation<S> observation) {
-            return leap.ticks() > 1 && mayLeap(observation) ? Optional.of(leap) : Optional.empty();
+            return leap.ticks() > 1 ? Optional.of(leap) : Optional.empty();
         }
 
         @Override

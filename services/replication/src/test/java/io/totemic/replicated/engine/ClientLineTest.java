@@ -6,7 +6,7 @@ package io.totemic.replicated.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
@@ -26,7 +26,7 @@ final class ClientLineTest {
         final var view = new ReplicatedStateMachine.View<>("ab", Place.NONE, Role.SERVING, null, null);
         line.answer(line.add(0, 7), new Done<>("a", Place.NONE));
         line.answer(line.add(0, 9), new Done<>("b", Place.NONE));
-        line.show(new Observation<>(view, false, false, Optional.empty(), Capabilities.NONE, 0, 0, 0));
+        line.show(new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0));
         line.flush();
         line.flush();
 

@@ -144,7 +144,7 @@ final class GuestRulesTest {
     }
 
     @Test
-    void shouldDropAllGuestsInARoundWithAnOlderBuild() {
+    void shouldDropAllGuestsInARoundWithoutTheirMark() {
         attach(FIRST, 1);
 
         round(FIRST, SECOND);

@@ -11,12 +11,8 @@ import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Node 1 stands for an older build, whose mapper writes the fields of a key in another order. */
+/** Node 1 stores keys as releases 0.1 to 0.3 may have, with their fields in another order. */
 final class MixedSpellingsTest {
     private static final Duration A_WHILE = Duration.ofSeconds(10);
 
@@ -36,8 +32,6 @@ final class MixedSpellingsTest {
     private final List<ReplicatedMap<Seat, String>> newer = new ArrayList<>();
 
     private void open(final SimulatedCluster cluster) {
-        cluster.act(new Action.Build(
-                NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.FIXED_KEYS.number()))));
         cluster.start().awaitOneRing();
         older = ReplicatedMap.of(cluster.spawn(1, "map", node -> {
             final PayloadCodec<Reordered> keys = node.codecOf(Reordered.class);
@@ -62,16 +56,18 @@ final class MixedSpellingsTest {
         }
     }
 
-    /** The other nodes hear of a write later than the node that has made it. */
     @SimulatedTest(seeds = 3)
-    void shouldSeeEachEntryThatTheOlderNodeWasToldOf(final SimulatedCluster cluster) {
+    void shouldFindAndKeepEachStoredSpelling(final SimulatedCluster cluster) {
         open(cluster);
+        for (int row = 0; row < 50; row++) {
+            cluster.await(older.put(new Reordered(1, row), "ada"), A_WHILE);
+        }
+        cluster.runFor(Duration.ofSeconds(1));
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.ROUGH).slow(3, 50);
 
         for (int row = 0; row < 50; row++) {
             final Seat seat = new Seat(row, 1);
-            final CompletionStage<Optional<Entry<String>>> second = older.putIfAbsent(new Reordered(1, row), "ada")
-                    .thenCompose(earlier -> newer.get(1).putIfAbsent(seat, "ben"));
+            final CompletionStage<Optional<Entry<String>>> second = newer.get(1).putIfAbsent(seat, "ben");
             assertThat(cluster.await(second, A_WHILE).map(Entry::value)).contains("ada");
         }
 
@@ -100,7 +96,7 @@ final class MixedSpellingsTest {
     }
 
     @SimulatedTest(seeds = 1)
-    void shouldUseTheLaterEntryIfTheOlderNodeAddsItsOwn(final SimulatedCluster cluster) {
+    void shouldUseTheLaterEntryOfAKeyWithTwoSpellings(final SimulatedCluster cluster) {
         open(cluster);
         cluster.await(newer.get(0).put(new Seat(1, 2), "ada"), A_WHILE);
 

@@ -5,13 +5,10 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.group.Position;
 import io.totemic.replicated.core.NewLife;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -50,13 +47,9 @@ final class Agreement {
     private final int replicas;
     private final AgreedRoster roster;
 
-    private final boolean canWitness;
-    private final boolean canStore;
-    private final boolean tellsLivesApart;
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
     private final Map<GroupMember, ReplicaMessage.Tell> told = new TreeMap<>();
-    private final Capabilities capabilities;
-    private NewLife newLife;
+    private NewLife newLife = NewLife.WHEN_QUORATE;
     private boolean isAskedToBegin;
     private Set<GroupMember> slowSources = Set.of();
     private boolean hasLeasedReads = true;
@@ -75,24 +68,12 @@ final class Agreement {
      *
      * @param members the members that have to report
      * @param replicas number of replicas when all are present, if there is no roster
-     * @param capabilities what all members support; beyond that they all behave like the oldest build
      */
-    Agreement(
-            final Round round,
-            final List<GroupMember> members,
-            final int replicas,
-            final AgreedRoster roster,
-            final Capabilities capabilities) {
+    Agreement(final Round round, final List<GroupMember> members, final int replicas, final AgreedRoster roster) {
         this.round = round;
         this.members = members;
         this.replicas = replicas;
         this.roster = roster;
-        this.capabilities = capabilities;
-
-        canWitness = capabilities.has(Capability.WITNESSES);
-        canStore = capabilities.has(Capability.DURABLE_STATE);
-        tellsLivesApart = capabilities.has(Capability.OWN_HISTORY);
-        newLife = canWitness ? NewLife.WHEN_QUORATE : NewLife.WHEN_COMPLETE;
     }
 
     Round round() {
@@ -106,8 +87,8 @@ final class Agreement {
                 new Report(
                         member,
                         tell.version(),
-                        canWitness && tell.isWitnessed(),
-                        canStore ? tell.provenance() : Provenance.MEMORY,
+                        tell.isWitnessed(),
+                        tell.provenance(),
                         tell.counting(),
                         tell.bases(),
                         false));
@@ -119,10 +100,8 @@ final class Agreement {
     }
 
     private void evaluate() {
-        if (canWitness) {
-            newLife = Collections.min(
-                    told.values().stream().map(this::newLifeSettingOf).toList());
-        }
+        newLife = Collections.min(
+                told.values().stream().map(this::newLifeSettingOf).toList());
         count(new Reports(List.copyOf(received.values())));
         if (hasRoster()) {
             takeAwaySayOfDoubtfulFiles();
@@ -145,14 +124,14 @@ final class Agreement {
     private void takeAwaySayOfDoubtfulFiles() {
         if (reports.any(report -> report.isKnown() && !report.isAdopted())) {
             count(reports.disregarding(Report::isAdopted));
-        } else if (capabilities.has(Capability.WHOLE_BACKUPS)) {
+        } else {
             compareAdopted();
         }
         final Reports own = reports;
         isUnrelated = own.unrelated().and(own.all()::contains);
         count(reports.disregarding(isUnrelated));
         preferRunning();
-        if (tellsLivesApart && wasDurable()) {
+        if (wasDurable()) {
             preferLifeOfMajority();
             count(reports.ofChosenLife());
         }
@@ -160,7 +139,7 @@ final class Agreement {
 
     /** Whether the settings of this member give way to those of the applications. */
     private boolean isFollower(final ReplicaMessage.Tell tell) {
-        return tell.isKeeper() && capabilities.has(Capability.KEEPERS) && !hasOnlyKeepers();
+        return tell.isKeeper() && hasApplication;
     }
 
     /** A keeper cannot follow as far as {@link NewLife#WHEN_QUORATE}, which needs another {@link StatePolicy}. */
@@ -300,7 +279,7 @@ final class Agreement {
      */
     boolean isRestoredInVain(final GroupMember member) {
         final Report report = received.get(member);
-        if (!capabilities.has(Capability.WHOLE_BACKUPS) || isRestore() || !isDisregarded(member)) {
+        if (isRestore() || !isDisregarded(member)) {
             return false;
         }
         final Version restored = report.version();
@@ -336,7 +315,7 @@ final class Agreement {
 
     /** Whether the same reports would be enough on the next ring, where all intact states count again. */
     boolean isEnoughOnNextRing() {
-        final Agreement next = new Agreement(round, members, replicas, roster, capabilities);
+        final Agreement next = new Agreement(round, members, replicas, roster);
         told.forEach((member, tell) ->
                 next.onTold(member, tell.with(tell.provenance().onNextRing())));
         return next.isEnough();
@@ -407,31 +386,11 @@ final class Agreement {
     }
 
     private boolean isCountedByCensus() {
-        return capabilities.has(Capability.LASTING_SESSIONS) && hasRoster() && configuredReplicas() == 0;
+        return hasRoster() && configuredReplicas() == 0;
     }
 
     private Novelty noveltyFor(final Report report) {
         return told.get(report.member()).novelty();
-    }
-
-    /** Whether all members know the second edition of the rules of queues. */
-    boolean admitsSecondEdition() {
-        return admitsGuests() && capabilities.has(Capability.CONTAINED_FAILURES);
-    }
-
-    /** Whether all members know the third edition, which maps have too. */
-    boolean admitsThirdEdition() {
-        return admitsSecondEdition() && capabilities.has(Capability.THIRD_EDITION);
-    }
-
-    /** Whether all members know stored limits, leaps, and topics that give way. */
-    boolean admitsUpkeep() {
-        return admitsGuests() && capabilities.has(Capability.UPKEEP);
-    }
-
-    /** Whether all members know the sessions of clients. */
-    boolean admitsGuests() {
-        return capabilities.has(Capability.LASTING_SESSIONS);
     }
 
     /**
@@ -557,16 +516,6 @@ final class Agreement {
                         || (mayBeBehind && report.version().isForgottenBeside(chosen)));
     }
 
-    /** The version of the state in a new life, which begins where this was decided. */
-    Version newLifeOf(final Version version, final Position decidedAt) {
-        if (isDurable() || capabilities.has(Capability.JOINT_GUARANTEES)) {
-            return version.beyondRing(decidedAt);
-        }
-        return canWitness
-                ? version.inNewLife(decidedAt)
-                : version.inNewLife(decidedAt.ringId().seq());
-    }
-
     /**
      * New numbers for the entries of the chosen state that no member knows to be confirmed; empty if there are none.
      *
@@ -575,10 +524,7 @@ final class Agreement {
     Optional<Renumbering> renumbering(final Version begun) {
         final Version chosen = chosen();
         // A backup comes from an ordered read. Within one ring, replicas differ only in how far they got.
-        if (!capabilities.has(Capability.JOINT_GUARANTEES)
-                || isFromNothing()
-                || isRestore()
-                || begun.life() == chosen.life()) {
+        if (isFromNothing() || isRestore() || begun.life() == chosen.life()) {
             return Optional.empty();
         }
         final long confirmed = told.entrySet().stream()

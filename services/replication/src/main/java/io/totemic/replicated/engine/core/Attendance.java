@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.protocol.group.GroupConfiguration;
@@ -33,12 +32,12 @@ final class Attendance {
     /** Unlike the rest, this outlasts a configuration: the members that have said nothing since they stood aside. */
     private final Set<GroupMember> absent = new TreeSet<>();
 
-    private boolean isSupported;
+    private boolean hasRing;
 
     void onConfiguration(final GroupConfiguration configuration) {
         absent.removeIf(member -> !configuration.transitionalSet().contains(member.node()));
         if (configuration.isRegular()) {
-            isSupported = configuration.capabilities().has(Capability.STANDING_ASIDE);
+            hasRing = true;
             aside.clear();
             stalled.clear();
             troubles.clear();
@@ -46,14 +45,14 @@ final class Attendance {
         }
     }
 
-    /** Whether all nodes of the ring understand notices. */
-    boolean isSupported() {
-        return isSupported;
+    /** False for a member that has joined while a ring ended, until the next one begins. No notice counts before. */
+    boolean hasRing() {
+        return hasRing;
     }
 
     /** Returns whether the notice changes who takes part. */
     boolean onNotice(final GroupMember sender, final ReplicaMessage.Notice notice) {
-        if (!isSupported) {
+        if (!hasRing) {
             return false;
         }
         onSignOfLife(sender);

@@ -4,11 +4,6 @@
  */
 package io.totemic.replicated.engine.core;
 
-import static io.totemic.replicated.engine.core.LogEntry.Agreed.GUESTS;
-import static io.totemic.replicated.engine.core.LogEntry.Agreed.SECOND_EDITION;
-import static io.totemic.replicated.engine.core.LogEntry.Agreed.THIRD_EDITION;
-import static io.totemic.replicated.engine.core.LogEntry.Agreed.UPKEEP;
-
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.RareBranch;
@@ -130,21 +125,12 @@ final class CatchUp {
         if (!agreement.source().equals(self)) {
             return;
         }
-        final Optional<Version> base = earliestBase(agreement.basesOfLagging())
-                .filter(earliest -> agreement.admitsGuests() || !tail.isMarkedAfter(GUESTS, earliest))
-                .filter(earliest -> agreement.admitsSecondEdition() || !tail.isMarkedAfter(SECOND_EDITION, earliest))
-                .filter(earliest -> agreement.admitsThirdEdition() || !tail.isMarkedAfter(THIRD_EDITION, earliest))
-                .filter(earliest -> agreement.admitsUpkeep() || !tail.isMarkedAfter(UPKEEP, earliest));
+        final Optional<Version> base = earliestBase(agreement.basesOfLagging());
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
         } else {
-            out.add(new StateEffect.TakeSnapshot(
-                    agreement.round(),
-                    agreement.admitsGuests(),
-                    agreement.admitsSecondEdition(),
-                    agreement.admitsThirdEdition(),
-                    agreement.admitsUpkeep()));
+            out.add(new StateEffect.TakeSnapshot(agreement.round()));
         }
     }
 

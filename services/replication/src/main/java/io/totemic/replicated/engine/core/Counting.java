@@ -14,8 +14,6 @@ import java.nio.ByteBuffer;
  * @param hasSameVotes whether its state was last in force with the votes of this round
  */
 public record Counting(ReplicaSet set, int replicas, boolean hasSameVotes) {
-    /** Of a build that counts replicas by the expected votes. */
-    public static final Counting NONE = new Counting(ReplicaSet.NONE, 0, false);
 
     int sizeBytes() {
         return set.sizeBytes() + Integer.BYTES + 1;

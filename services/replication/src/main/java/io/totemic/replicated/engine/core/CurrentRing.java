@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupConfiguration;
 
@@ -50,11 +49,6 @@ final class CurrentRing {
     /** Whether absent nodes may have been on a ring with a greater sequence, which no member has met. */
     boolean mayBeOutnumbered() {
         return leastSeq != 0 && RingId.isYounger(leastSeq, id().seq());
-    }
-
-    /** Whether all its nodes have this capability. */
-    boolean has(final Capability capability) {
-        return configuration != null && configuration.capabilities().has(capability);
     }
 
     /** Whether there is a quorum provider. Without one, each part of a partition would be quorate. */

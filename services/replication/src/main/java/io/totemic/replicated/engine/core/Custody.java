@@ -5,7 +5,6 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
@@ -41,11 +40,8 @@ final class Custody {
     }
 
     /** The roster for a round on this ring; empty until votequorum has told it. */
-    Optional<AgreedRoster> rosterOf(final GroupConfiguration configuration) {
-        if (!configuration.capabilities().has(Capability.CLUSTER_IDENTITY)) {
-            return Optional.of(AgreedRoster.NONE);
-        }
-        return configuration.ringId().equals(rosterRing) ? Optional.of(roster) : Optional.empty();
+    Optional<AgreedRoster> rosterOf(final RingId ring) {
+        return ring.equals(rosterRing) ? Optional.of(roster) : Optional.empty();
     }
 
     /** Whether the state belongs to a cluster, and that of this roster is not known to be the same. */

@@ -84,16 +84,14 @@ public final class Deadlines {
     private void onWaitedTooLong(final Effects<ReplicaEffect> out) {
         if (rounds.isAwaitingMembers()) {
             final List<GroupMember> awaited = rounds.awaitedMembers();
-            say(new ReplicaMessage.Overdue(awaited, rounds.canSpare(awaited)));
+            outbox.add(new ReplicaMessage.Overdue(awaited, rounds.canSpare(awaited)));
         } else if (rounds.isShort() && attendance.isAnyAside() && !rounds.lacksOnlyARing()) {
-            say(new ReplicaMessage.Overdue(List.of(), false));
+            outbox.add(new ReplicaMessage.Overdue(List.of(), false));
         } else if (rounds.lacksOnlyARing() && rounds.isFirst()) {
             out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.NEW_RING));
         }
         if (rounds.isAwaitingDisks() && idleTicks % TICKS_PER_LIMIT == 0) {
-            say(new ReplicaMessage.Overdue(rounds.otherMembers(), false));
-            // Beside an older build no notice is sent, so the ring is assumed to move.
-            isRingMoving = !attendance.isSupported();
+            outbox.add(new ReplicaMessage.Overdue(rounds.otherMembers(), false));
         }
     }
 
@@ -119,7 +117,7 @@ public final class Deadlines {
     void comeBack() {
         if (attendance.isAside(self)) {
             isReturning = true;
-            say(new ReplicaMessage.Back());
+            outbox.add(new ReplicaMessage.Back());
         }
     }
 
@@ -128,9 +126,9 @@ public final class Deadlines {
         final boolean isSlowSource = now.cannotEncode() && !troubles.cannotEncode();
         troubles = now;
         if (hasUntoldTroubles()) {
-            say(now);
+            outbox.add(now);
         }
-        if (isSlowSource && attendance.isSupported()) {
+        if (isSlowSource) {
             rounds.passTransferOn();
         }
     }
@@ -144,17 +142,11 @@ public final class Deadlines {
             comeBack();
         }
         if (hasUntoldTroubles()) {
-            say(troubles);
+            outbox.add(troubles);
         }
     }
 
     private boolean hasUntoldTroubles() {
-        return attendance.isSupported() && !troubles.equals(attendance.troublesOf(self));
-    }
-
-    private void say(final ReplicaMessage.Notice notice) {
-        if (attendance.isSupported()) {
-            outbox.add(notice);
-        }
+        return attendance.hasRing() && !troubles.equals(attendance.troublesOf(self));
     }
 }

@@ -4,11 +4,12 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.Capability;
-import java.util.function.Predicate;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 
-/** A command that not all builds can read. No replica sends it on a ring that lacks its capability. */
+/** A command that the previous release cannot read. No replica sends it on a ring of that level. */
+@MixedWith(Level.V0_6)
 public interface Demanding {
 
-    boolean isReadableWith(Predicate<Capability> ringHas);
+    boolean isReadableAt(Level level);
 }

@@ -41,9 +41,6 @@ final class Durability {
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
 
-    /** Whether the current round has given the state other nodes. */
-    private boolean hasChangedNodes;
-
     private long confirmedIndex;
     private boolean isLifeNoted;
 
@@ -73,16 +70,9 @@ final class Durability {
         return !isDurable() || (begun != null && confirmedIndex >= begun.index());
     }
 
-    /** All members must judge a report alike, so it says nothing of absences beside a build that knows none. */
-    Provenance provenance(final boolean hasServed, final boolean knowsAbsences) {
+    Provenance provenance(final boolean hasServed) {
         return new Provenance(
-                origin,
-                hasDisk,
-                hasServed,
-                isRestarted && isDurable(),
-                replicas,
-                hasStoodAside,
-                mayBeBehind && knowsAbsences);
+                origin, hasDisk, hasServed, isRestarted && isDurable(), replicas, hasStoodAside, mayBeBehind);
     }
 
     /** Whether entries up to this version wait for disks. */
@@ -124,7 +114,6 @@ final class Durability {
         begun = version;
         replicas = durableReplicas;
         set = nodes;
-        hasChangedNodes = nodes.sets().size() > 1;
     }
 
     /** What is not confirmed by now may or may not be part of the next state. */
@@ -144,8 +133,7 @@ final class Durability {
             return false;
         }
         onStored(self, version.index());
-        // An older build waits for the disks of the earlier nodes until the next round.
-        return version.index() > confirmedIndex || hasChangedNodes;
+        return version.index() > confirmedIndex;
     }
 
     /** This node has stored the entries of the current round up to {@code index}. */

@@ -18,26 +18,19 @@ import java.util.TreeSet;
 public final class Erasure {
 
     private final Round round;
-    private final boolean isConfirmable;
     private final Set<GroupMember> unconfirmed;
     private final Set<GroupMember> awaited;
 
-    /** For the members of this round. Beside an older build nothing is confirmable. */
-    Erasure(final Round round, final List<GroupMember> members, final boolean isConfirmable) {
+    /** For the members of this round.  */
+    Erasure(final Round round, final List<GroupMember> members) {
         this.round = round;
-        this.isConfirmable = isConfirmable;
         unconfirmed = new TreeSet<>(members);
-        awaited = new TreeSet<>(isConfirmable ? members : List.of());
+        awaited = new TreeSet<>(members);
     }
 
     /** The members that have not confirmed yet; at first all. */
     public List<GroupMember> members() {
         return List.copyOf(unconfirmed);
-    }
-
-    /** Whether all nodes of the ring send confirmations. */
-    public boolean isConfirmable() {
-        return isConfirmable;
     }
 
     /** What this member sends when it has erased its file and its life, or has failed to. */

@@ -4,8 +4,6 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.Capability;
-
 /**
  * What the replica of a keeper has learnt from the reports of the others. That of an application follows nobody.
  *
@@ -103,10 +101,9 @@ public final class Following {
         return hasSeenRound ? hasLeasedReads : isKeeper && !settings.policy().mayBeLost();
     }
 
-    /** An older build, and a round without an application, would take a disk for the wish to make the state durable. */
-    Provenance reported(final Provenance own, final Version version, final CurrentRing ring) {
-        final boolean wouldMislead =
-                (isKeeper && !ring.has(Capability.KEEPERS)) || (isUnasked && !isDiskWanted && !version.isKnown());
+    /** A round without an application would take a disk for the wish to make the state durable. */
+    Provenance reported(final Provenance own, final Version version) {
+        final boolean wouldMislead = isUnasked && !isDiskWanted && !version.isKnown();
         return wouldMislead && !own.isDurable() ? own.withoutDisk() : own;
     }
 }

@@ -72,7 +72,7 @@ final class History {
             final Effects<ReplicaEffect> out) {
         final Version before = version;
         final Version begun = agreement.isNewLife() || agreement.isAdoption()
-                ? agreement.newLifeOf(before, decidedAt)
+                ? before.inNewLife(decidedAt)
                 : before.inForceOn(ring.id().seq());
         Invariants.check(
                 begun.epoch() == ring.id().seq() && Long.compareUnsigned(begun.index(), before.index()) >= 0,
@@ -84,18 +84,17 @@ final class History {
         version = begun.after(agreement.round().opener(), agreement.round().number());
         final SortedSet<GroupMember> stayed = new TreeSet<>(agreement.stayed());
         // A new life may have lost what became of the claims and writes of its guests.
-        if (settings.hasGuests() && agreement.admitsGuests() && !agreement.isNewLife()) {
+        if (settings.hasGuests() && !agreement.isNewLife()) {
             stayed.add(LogEntry.Agreed.GUESTS);
         }
-        if (settings.hasGuests() && agreement.admitsUpkeep()) {
+        if (settings.hasGuests()) {
             stayed.add(LogEntry.Agreed.UPKEEP);
-        }
-        if (settings.hasEditions() && agreement.admitsSecondEdition()) {
-            stayed.add(LogEntry.Agreed.SECOND_EDITION);
-        }
-        if (settings.hasGuests() && agreement.admitsThirdEdition()) {
             stayed.add(LogEntry.Agreed.THIRD_EDITION);
         }
+        if (settings.hasEditions()) {
+            stayed.add(LogEntry.Agreed.SECOND_EDITION);
+        }
+
         final LogEntry.Agreed agreed =
                 new LogEntry.Agreed(version, agreement.durableReplicas(), Collections.unmodifiableSortedSet(stayed));
         catchUp.onApplied(agreed);

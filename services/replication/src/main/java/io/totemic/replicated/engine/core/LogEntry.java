@@ -25,8 +25,7 @@ import java.util.function.Consumer;
  *
  * command  u8 = 1, version, member, length i32, command
  * round    u8 = 2, version, replicas i32, number of members i32, members that stayed
- *          u8 = 3 in its place if the round has chosen the second edition, so that an older build refuses the log;
- *          u8 = 4 if it has chosen the third one too
+ *          u8 = 3 in its place if the round has the mark of the second edition; u8 = 4 if it has that of the third too
  * </pre>
  */
 public sealed interface LogEntry {
@@ -65,22 +64,24 @@ public sealed interface LogEntry {
         }
     }
 
-    /** The members have agreed to continue, as so many replicas. */
+    /**
+     * The members have agreed to continue, as so many replicas. Marks among those that stayed say which rules hold from
+     * here on. A new round has the last three wherever they apply, but those in the logs that releases before 0.6 have
+     * stored may lack them.
+     */
     record Agreed(Version version, int replicas, SortedSet<GroupMember> stayed) implements LogEntry {
 
-        /** Is among those that stayed if the state keeps its guests. No replica and no guest has this number. */
+        /** The state keeps its guests. No replica and no guest has this number. */
         public static final GroupMember GUESTS = new GroupMember(NodeId.of(1), -1);
 
-        /** Is among those that stayed if all members have capability 40, so that a queue can follow later rules. */
+        /** A queue follows at least the second edition of its rules. */
         public static final GroupMember SECOND_EDITION = new GroupMember(NodeId.of(1), -2);
 
-        /** Is among those that stayed if all members have capability 41, so that the state keeps its limit. */
+        /** The state keeps its stored limit. */
         public static final GroupMember UPKEEP = new GroupMember(NodeId.of(1), -3);
 
-        /** Is among those that stayed if all members have capability 42, so that maps and queues follow its rules. */
+        /** A queue follows the third edition of its rules, and a map sweeps its fences. */
         public static final GroupMember THIRD_EDITION = new GroupMember(NodeId.of(1), -4);
-
-        static final List<GroupMember> MARKS = List.of(GUESTS, SECOND_EDITION, UPKEEP, THIRD_EDITION);
 
         @Override
         public int sizeBytes() {

@@ -4,13 +4,10 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.group.GroupMember;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -91,8 +88,6 @@ public final class LogTail {
     private long allowedBytes = BYTES_MAX;
     private long bytes;
     private boolean isShort;
-    /** For each of the {@link LogEntry.Agreed#MARKS}, the index of the last round that has had it. */
-    private final Map<GroupMember, Long> lastMarked = new HashMap<>();
 
     private Version end = Version.UNKNOWN;
 
@@ -115,11 +110,6 @@ public final class LogTail {
 
     /** This entry was applied. A tail does not reach into an earlier life. */
     public void add(final LogEntry entry) {
-        if (entry instanceof LogEntry.Agreed agreed) {
-            LogEntry.Agreed.MARKS.stream()
-                    .filter(mark -> agreed.stayed().contains(mark))
-                    .forEach(mark -> lastMarked.put(mark, entry.version().index()));
-        }
 
         if (!end.isKnown()
                 || entry.version().life() != end.life()
@@ -202,10 +192,5 @@ public final class LogTail {
                 .filter(segment -> segment.base.index() <= version.index())
                 .count();
         return begun == 0 ? List.of() : segments.stream().skip(begun - 1).toList();
-    }
-
-    /** Whether a replica that does not know this mark might misread the entries after this version. */
-    boolean isMarkedAfter(final GroupMember mark, final Version base) {
-        return Long.compareUnsigned(lastMarked.getOrDefault(mark, 0L), base.index()) > 0;
     }
 }

@@ -8,8 +8,8 @@ import io.totemic.protocol.NodeSet;
 import java.util.function.Predicate;
 
 /**
- * Counts any nodes against a number: on rings with a build that knows no better, and for a state that was last in force
- * on such a ring.
+ * Counts any nodes against a number: where there is no roster, and for a state that names no nodes. That is a new
+ * state, or one that a release before 0.3 has stored.
  *
  * @param replicas number of replicas when all are present
  * @param then that number when the chosen state was last in force

@@ -9,7 +9,7 @@ package io.totemic.replicated.engine.core;
  * arrives late does not delay the next one.
  *
  * <p>No entry ends early. Suppose that this node sees a write during tick 7 at the time t. Then it proposes tick 9 at
- * t + 1 s at the earliest, tick 10 at t + 2 s, and so on. Older builds keep that rule too, so a node that knows nothing
+ * t + 1 s at the earliest, tick 10 at t + 2 s, and so on. All nodes keep that rule, so one that knows nothing
  * is safe if it waits a second after the last tick.
  *
  * <p>A write that slips in while tick 8 is late would delay all later ticks by that rule. So a writer adds a spare tick

@@ -28,9 +28,6 @@ public record Provenance(
         boolean hasStoodAside,
         boolean mayBeBehind) {
 
-    /** Of a replica that has nothing to do with disks, as in builds that know none. */
-    public static final Provenance MEMORY = new Provenance(Origin.VOLATILE, false, false, false, 0, false, false);
-
     /** Length of an encoded provenance. */
     static final int BYTES = 2 + Integer.BYTES;
 

@@ -5,9 +5,10 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
@@ -177,9 +178,10 @@ public final class Replica {
         return standing == Standing.FORGOTTEN && rounds.agreement().isUntouched();
     }
 
-    /** Whether all members of the ring have this capability. */
-    public boolean ringHas(final Capability capability) {
-        return ring.has(capability);
+    /** The level of the ring. Before the first ring any node may come, so it is the oldest level then. */
+    @MixedWith(Level.V0_6)
+    public Level level() {
+        return ring.configuration() == null ? Level.V0_6 : ring.configuration().level();
     }
 
     /** Sets what says whether, by the census of this node, no node of a roster has had this state before. */
@@ -267,9 +269,7 @@ public final class Replica {
         if (standing != Standing.SERVING && standing != Standing.FORGOTTEN) {
             return Optional.of("there is no quorum, or the replicas are still agreeing");
         }
-        if (!ring.has(Capability.DESTRUCTION)) {
-            return Optional.of("a node of the ring runs a build that is too old for that");
-        }
+
         final NodeSet absent = rounds.agreement()
                 .withoutMember(rounds.agreement()
                         .roster()
@@ -465,8 +465,7 @@ public final class Replica {
             // It has sent this before it knew, and is told that nobody has applied it.
             return;
         } else if (message instanceof ReplicaMessage.Destroy destroy && rounds.isCurrent(destroy.round())) {
-            out.add(new ReplicaEffect.Erase(
-                    new Erasure(destroy.round(), rounds.members(), ring.has(Capability.WHOLE_BACKUPS))));
+            out.add(new ReplicaEffect.Erase(new Erasure(destroy.round(), rounds.members())));
             return;
         } else if (message instanceof ReplicaMessage.Depart) {
             departures.onSaid(sender);

@@ -34,17 +34,16 @@ public sealed interface ReplicaMessage {
     record Open(long ringSeq, long number, AgreedRoster roster) implements ReplicaMessage {}
 
     /**
-     * Reports the state of the sender. Builds without {@link io.totemic.protocol.Capability#WITNESSES} send only the
-     * first two components.
+     * Reports the state of the sender. The last three components are left out from the end while they say nothing.
      *
      * @param isWitnessed whether no other state can have been in force since; see {@link Witnesses}
      * @param newLife the setting of the sender. All members follow the most cautious setting among them, so that all
      *     decide the same
-     * @param provenance where the state comes from; only builds that know durable states send it
-     * @param counting only builds that know the identity of a cluster send it
+     * @param provenance where the state comes from
+     * @param counting how the sender is counted
      * @param bases the versions from which the sender could replay entries; empty if it needs a snapshot
      * @param hasLeasedReads the setting of the sender
-     * @param isKeeper whether the sender goes by the settings of the other members; only keepers send it
+     * @param isKeeper whether the sender goes by the settings of the other members
      * @param confirmed how far the sender has seen its entries confirmed; {@link Mark#NONE} if it cannot tell
      * @param novelty what the census of its node says, if that was taken with the roster of this round
      */
@@ -102,8 +101,7 @@ public sealed interface ReplicaMessage {
     record Erased(Round round, boolean isComplete) implements ReplicaMessage {}
 
     /**
-     * Says who takes part in rounds, or who keeps them waiting. Such messages are sent only on rings with
-     * {@link io.totemic.protocol.Capability#STANDING_ASIDE}, and a replica that stands aside still receives them.
+     * Says who takes part in rounds, or who keeps them waiting. A replica that stands aside still receives these.
      */
     sealed interface Notice extends ReplicaMessage {}
 
@@ -266,21 +264,17 @@ public sealed interface ReplicaMessage {
             final ByteBuffer buffer = ByteBuffer.wrap(bytes);
             return switch (buffer.get()) {
                 case 1 -> requests(buffer);
-                case 2 ->
-                    new Open(
-                            buffer.getLong(),
-                            buffer.getLong(),
-                            buffer.hasRemaining() ? roster(buffer) : AgreedRoster.NONE);
+                case 2 -> new Open(buffer.getLong(), buffer.getLong(), roster(buffer));
                 case 3 ->
                     new Tell(
                             getRound(buffer),
                             Version.decode(buffer),
-                            buffer.hasRemaining() && buffer.get() != 0,
-                            buffer.hasRemaining() ? NewLife.of(buffer.get()) : NewLife.WHEN_TOLD,
-                            buffer.hasRemaining() ? Provenance.decode(buffer) : Provenance.MEMORY,
-                            buffer.hasRemaining() ? Counting.decode(buffer) : Counting.NONE,
+                            buffer.get() != 0,
+                            NewLife.of(buffer.get()),
+                            Provenance.decode(buffer),
+                            Counting.decode(buffer),
                             bases(buffer),
-                            buffer.hasRemaining() && buffer.get() != 0,
+                            buffer.get() != 0,
                             buffer.hasRemaining() && buffer.get() != 0,
                             buffer.hasRemaining() ? Mark.decode(buffer) : Mark.NONE,
                             buffer.hasRemaining() ? Novelty.of(buffer.get()) : Novelty.UNKNOWN);
@@ -302,7 +296,7 @@ public sealed interface ReplicaMessage {
 
     private static List<Version> bases(final ByteBuffer buffer) {
         final List<Version> bases = new ArrayList<>();
-        for (int left = buffer.hasRemaining() ? buffer.get() : 0; left > 0; left--) {
+        for (int left = buffer.get(); left > 0; left--) {
             bases.add(Version.decode(buffer));
         }
         return bases;

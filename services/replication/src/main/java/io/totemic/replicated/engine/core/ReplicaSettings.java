@@ -19,7 +19,7 @@ import java.util.Objects;
  * @param hasLeasedReads whether the replica reports in a round only when the leases of earlier rings have ended
  * @param isKeeper whether the replica goes by the settings of the other members
  * @param hasGuests whether the sessions of clients can be guests of the state
- * @param hasEditions whether each round chooses an edition of the rules of the state
+ * @param hasEditions whether each round names the edition of the rules of the state in its log
  */
 public record ReplicaSettings(
         int replicas,

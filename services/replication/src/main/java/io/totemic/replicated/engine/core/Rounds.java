@@ -6,7 +6,6 @@ package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeSet;
@@ -144,11 +143,6 @@ public final class Rounds {
         return hasNothing || isUnneeded || (haveOthersAll && departures.mayGo(self, members, mostReplicas()));
     }
 
-    /** Whether the state is durable, and a node of the ring would answer commands without waiting for the disks. */
-    public boolean isBesideOlderBuild() {
-        return durability.isDurable() && ring.configuration() != null && !ring.has(Capability.DURABLE_STATE);
-    }
-
     /** Whether the round waits because the state names a cluster, and the ring is not known to be a part of that. */
     public boolean isAwaitingIdentity() {
         return agreement != null && hasDataOfStrangeCluster(agreement.roster());
@@ -161,16 +155,11 @@ public final class Rounds {
     }
 
     boolean askToBegin() {
-        if (!isShort() || !canWitness() || agreement.missingDisks() > 0) {
+        if (!isShort() || agreement.missingDisks() > 0) {
             return false;
         }
         outbox.add(new ReplicaMessage.Begin(agreement.round()));
         return true;
-    }
-
-    /** Whether all nodes of the ring run a build that decides by witnesses. */
-    private boolean canWitness() {
-        return ring.has(Capability.WITNESSES);
     }
 
     boolean isServed() {
@@ -179,7 +168,7 @@ public final class Rounds {
 
     /** A leased read relies on its node having received every write that was answered. */
     public Confirmation confirmation() {
-        return isServed() && ring.has(Capability.STOP_AT_GAPS) && isOrdered() && !agreement.hasLeasedReads()
+        return isServed() && !agreement.hasLeasedReads()
                 ? Confirmation.of(durability.isDurable(), custody.set(), nodesInForce)
                 : Confirmation.BY_ALL;
     }
@@ -191,13 +180,9 @@ public final class Rounds {
         return settings.policy().isCountedByVotes() ? mostNodes : ring.replicas();
     }
 
-    private boolean isOrdered() {
-        return ring.has(Capability.ORDERED_REQUESTS);
-    }
-
     /** Puts the requests of this replica back into the outbox that were delivered, and that nobody will apply. */
     void takeBackHeld() {
-        if (phase.isAgreeing() && isOrdered()) {
+        if (phase.isAgreeing()) {
             outbox.putBack(held.drainKeeping(self));
         }
     }
@@ -278,17 +263,13 @@ public final class Rounds {
     }
 
     void onRoster(final RingId ringId, final AgreedRoster roster, final Effects<ReplicaEffect> out) {
-        if (custody.onRoster(ringId, roster) && ringId.equals(ring.id()) && hasRosters()) {
+        if (custody.onRoster(ringId, roster) && ringId.equals(ring.id())) {
             out.add(new ReplicaEffect.AwaitMoreChanges(++changes));
         }
     }
 
-    private boolean hasRosters() {
-        return ring.has(Capability.CLUSTER_IDENTITY);
-    }
-
     private void open() {
-        custody.rosterOf(ring.configuration()).ifPresent(roster -> {
+        custody.rosterOf(ring.id()).ifPresent(roster -> {
             opened++;
             outbox.add(new ReplicaMessage.Open(ring.id().seq(), opened, roster));
         });
@@ -317,10 +298,8 @@ public final class Rounds {
 
     /** Nothing more of this ring is applied, so that all states from it are prefixes of one sequence. */
     void onGap(final RingId ringId, final Effects<ReplicaEffect> out) {
-        if (ring.has(Capability.STOP_AT_GAPS)) {
-            ringWithGap = ringId;
-            giveUpHeld(out);
-        }
+        ringWithGap = ringId;
+        giveUpHeld(out);
     }
 
     void onMessage(
@@ -363,7 +342,7 @@ public final class Rounds {
         catchUp.onRequest(entry);
         if (phase == Phase.IN_FORCE) {
             history.apply(sender, entry, out);
-        } else if (takesPart() && !(phase.isUndecided() && isOrdered())) {
+        } else if (takesPart() && !phase.isUndecided()) {
             hold(sender, entry);
         } else if (sender.equals(self)) {
             out.add(entry.refused(takesPart() ? ReplicaEffect.Refusal.FORGOTTEN : whyIdle()));
@@ -397,18 +376,18 @@ public final class Rounds {
         return members;
     }
 
-    /** Writers of an older build would not slow down for this, and outrun each new transfer too. */
+    /** The writers hear how much room there is, or they would outrun each new transfer too. */
     void onShortOfMemory() {
-        if (phase == Phase.BEHIND && ring.has(Capability.PACED_TRANSFERS)) {
+        if (phase == Phase.BEHIND) {
             enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
             outbox.add(new ReplicaMessage.Outrun(agreement.round(), held.bytes()));
             open();
         }
     }
 
-    private void onOpen(final Round round, final AgreedRoster told, final Effects<ReplicaEffect> out) {
+    private void onOpen(final Round round, final AgreedRoster roster, final Effects<ReplicaEffect> out) {
         // The roster of an earlier ring may even be that of another cluster.
-        if (!takesPart() || (hasRosters() && round.ringSeq() != ring.id().seq())) {
+        if (!takesPart() || round.ringSeq() != ring.id().seq()) {
             return;
         }
         if (phase.isInForceSomewhere()) {
@@ -416,17 +395,15 @@ public final class Rounds {
         }
         enter(RoundInput.OPEN, Phase.REPORTING);
         forgetRound(out);
-        final AgreedRoster roster = hasRosters() ? told : AgreedRoster.NONE;
-        agreement = new Agreement(
-                round, members, ring.replicas(), roster, ring.configuration().capabilities());
+        agreement = new Agreement(round, members, ring.replicas(), roster);
         if (isFirst()
                 && !round.opener().equals(self)
-                && !custody.rosterOf(ring.configuration()).orElse(roster).equals(roster)) {
+                && !custody.rosterOf(ring.id()).orElse(roster).equals(roster)) {
             // A member that was the first until a moment ago may have replaced a round with a later roster.
             RareBranch.ROUND_REOPENED_FOR_ROSTER.reach();
             open();
         }
-        if (isBesideOlderBuild() || !fitsInto(roster, out)) {
+        if (!fitsInto(roster, out)) {
             // Without this report, no member continues.
             return;
         }
@@ -452,15 +429,13 @@ public final class Rounds {
                 version(),
                 isWitnessed,
                 settings.newLife(),
-                following.reported(durability.provenance(storedLife != 0, attendance.isSupported()), version(), ring),
+                following.reported(durability.provenance(storedLife != 0), version()),
                 custody.counting(agreement.roster(), settings.replicas()),
-                ring.has(Capability.LOG_TAILS) ? catchUp.bases() : List.of(),
+                catchUp.bases(),
                 settings.hasLeasedReads() || following.isKeeper(),
                 following.isKeeper(),
-                ring.has(Capability.JOINT_GUARANTEES) ? history.confirmed() : Mark.NONE,
-                !version().isKnown() && ring.has(Capability.LASTING_SESSIONS)
-                        ? census.apply(agreement.roster())
-                        : Novelty.UNKNOWN));
+                history.confirmed(),
+                version().isKnown() ? Novelty.UNKNOWN : census.apply(agreement.roster())));
     }
 
     /** Whether this replica may report. What it has of another cluster is forgotten, unless that is data. */
@@ -531,7 +506,7 @@ public final class Rounds {
     }
 
     private void onBegin(final ReplicaMessage.Begin begin, final Position position, final Effects<ReplicaEffect> out) {
-        if (phase.isUndecided() && canWitness() && isCurrent(begin.round())) {
+        if (phase.isUndecided() && isCurrent(begin.round())) {
             agreement.onAskedToBegin();
             decide(RoundInput.BEGIN, position, out);
         } else if (phase.hasChosen() && isCurrent(begin.round())) {
@@ -544,10 +519,8 @@ public final class Rounds {
         progress++;
         agreement.passOver(attendance.slowSources());
         RareBranch.ROUND_REFUSES_HELD_COMMAND.reachIf(held.bytes() > 0 && !agreement.isEnough());
-        if (isOrdered()) {
-            // Earlier requests of their senders may have been lost with the last round.
-            outbox.putBack(held.drainKeeping(self));
-        }
+        // Earlier requests of their senders may have been lost with the last round.
+        outbox.putBack(held.drainKeeping(self));
         if (agreement.isRestoredInVain(self)) {
             disown(input, Misfit.RESTORED_IN_VAIN, out);
             return;
@@ -625,9 +598,7 @@ public final class Rounds {
     }
 
     void onCaughtUp(final Effects<ReplicaEffect> out) {
-        if (ring.has(Capability.STOP_AT_GAPS)) {
-            outbox.add(new ReplicaMessage.CaughtUp(agreement.round()));
-        }
+        outbox.add(new ReplicaMessage.CaughtUp(agreement.round()));
         history.continueFrom(agreement.chosen());
         goOn(RoundInput.STATE_COMPLETE, out);
     }

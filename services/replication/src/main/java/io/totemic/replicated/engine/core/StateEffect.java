@@ -130,9 +130,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Begin to encode the state as it is now, and pass the first chunk to {@link Replica#onChunkEncoded}. */
-    record TakeSnapshot(
-            Round round, boolean hasGuests, boolean isSecondEdition, boolean isThirdEdition, boolean hasUpkeep)
-            implements StateEffect {
+    record TakeSnapshot(Round round) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
             handler.takeSnapshot(this);

@@ -4,20 +4,13 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.Place;
-import java.util.function.Predicate;
 
 /**
  * What a command does to a map, queue or topic beside the rules of its type. Stored logs are replayed, so these must
  * keep their meaning.
  */
 public sealed interface Upkeep {
-
-    /** Whether all members of a ring can read these commands. */
-    static boolean isKnownTo(final Predicate<Capability> ringHas) {
-        return ringHas.test(Capability.UPKEEP) && ringHas.test(Capability.LASTING_SESSIONS);
-    }
 
     /**
      * The tick in this command stands for so many. That holds only if the command directly follows the place that its

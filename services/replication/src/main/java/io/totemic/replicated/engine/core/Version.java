@@ -82,8 +82,8 @@ public record Version(long life, long epoch, long index, long lineage) implement
 
     /**
      * The version with which this state is restored from a backup, at least so many places later. It names the backup
-     * in a way that all builds can store and report: its index is round, and its lineage is the time of the backup. Any
-     * other version looks like that with a probability of 2^-40.
+     * without a field of its own: its index is round, and its lineage is the time of the backup. Any other version
+     * looks like that with a probability of 2^-40.
      */
     public Version restored(final long takenAtMs, final long skipped) {
         final long round = ((index + skipped) | ((1L << ROUND_BITS) - 1)) + 1;
@@ -115,28 +115,14 @@ public record Version(long life, long epoch, long index, long lineage) implement
     }
 
     /**
-     * The same state at the start of a new life, for rings with members that know only this numbering: two lives of one
-     * ring may contain the same places.
-     */
-    Version inNewLife(final long ringSeq) {
-        return new Version(ringSeq, ringSeq, index, lineage);
-    }
-
-    /**
      * The same state at the start of a new life that begins at {@code position}. The places of a life that begins later
      * on the same ring are greater than all of this one, because a frame contains fewer entries than numbers are
-     * reserved for it.
+     * reserved for it. They are also beyond all that an absent replica may have stored on this ring.
      */
     Version inNewLife(final Position position) {
         final long ringSeq = position.ringId().seq();
         final long first = (Integer.toUnsignedLong(position.seq()) + 1) << ENTRIES_OF_A_FRAME_BITS;
-        return new Version(ringSeq, ringSeq, Math.max(index, first), lineage);
-    }
-
-    /** Like {@link #inNewLife(Position)}, and beyond all that an absent replica may have stored on this ring. */
-    Version beyondRing(final Position position) {
-        final Version first = UNKNOWN.inNewLife(position);
-        return new Version(first.life, first.epoch, index + first.index, lineage);
+        return new Version(ringSeq, ringSeq, index + first, lineage);
     }
 
     /** The version after one more entry, to which {@code sender} has given the number {@code request}. */

@@ -118,14 +118,14 @@ public final class Vigil {
 
     /** The replica has not acknowledged a whole window of events, so further ones pile up on its node. */
     public void onWindowFull(final Effects<Effect> out) {
-        if (attendance.isSupported()) {
+        if (attendance.hasRing()) {
             probe(out);
         }
     }
 
     /** A lock has suspended its holders because of this replica. Their locks pass on only if it stands aside. */
     public void onOwnerWaiting(final Effects<Effect> out) {
-        if (attendance.isSupported() && !isOut()) {
+        if (attendance.hasRing() && !isOut()) {
             probe(out);
             canBeSpared = true;
         }
@@ -152,7 +152,7 @@ public final class Vigil {
         if (stepsNow != stepsAtLook) {
             stepsAtLook = stepsNow;
             out.add(Effect.NUDGE);
-        } else if (attendance.isSupported() && !isOut() && hasSuccessor()) {
+        } else if (attendance.hasRing() && !isOut() && hasSuccessor()) {
             RareBranch.REPLICA_BLOCKS_WHILE_NO_ROUND_WAITS.reach();
             if (!isProbing) {
                 probe(out);
@@ -216,7 +216,7 @@ public final class Vigil {
     }
 
     private void standAside(final Effects<Effect> out) {
-        if (!isOut() && attendance.isSupported()) {
+        if (!isOut() && attendance.hasRing()) {
             isLeaving = true;
             out.add(Effect.STAND_ASIDE);
         }

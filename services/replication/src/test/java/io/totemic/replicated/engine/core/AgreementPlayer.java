@@ -5,7 +5,6 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -52,8 +51,8 @@ final class AgreementPlayer {
                 : votes.values().stream().mapToInt(Integer::intValue).sum();
         final List<GroupMember> members = List.copyOf(present.keySet());
         final Round round = new Round(100, members.get(0), 1);
-        final Agreement agreement = new Agreement(
-                round, members, expected, new AgreedRoster(CLUSTER, true, 1, votes, expected), Capabilities.OWN);
+        final Agreement agreement =
+                new Agreement(round, members, expected, new AgreedRoster(CLUSTER, true, 1, votes, expected));
         final NodeSet nodes = NodeSet.copyOf(votes.keySet());
         present.forEach((member, word) -> agreement.onTold(member, tellOf(round, kind, word, nodes)));
         if (kind.contains("forced")) {

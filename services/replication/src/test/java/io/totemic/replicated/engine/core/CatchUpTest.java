@@ -6,7 +6,6 @@ package io.totemic.replicated.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.replicated.core.NewLife;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,15 +96,6 @@ final class CatchUpTest {
     }
 
     @Test
-    void shouldSendASnapshotBesideAnOlderBuild() {
-        group.capabilities = Capabilities.NONE;
-        missOnThird("a");
-        agree(1, 2, 3);
-
-        assertThat(group.on(3).received).containsExactly("snapshot");
-    }
-
-    @Test
     void shouldSendASnapshotIfOneMemberNeedsIt() {
         write("a", 1);
         group.restart(3);
@@ -175,7 +165,7 @@ final class CatchUpTest {
         final LogTail tail = new LogTail(1024);
         tail.restartAt(first);
 
-        tail.add(new LogEntry.Agreed(first.inNewLife(8).after(group.on(1).self, 1), 0, new TreeSet<>()));
+        tail.add(new LogEntry.Agreed(new Version(8, 8, 1, 0).after(group.on(1).self, 1), 0, new TreeSet<>()));
 
         assertThat(tail.reaches(first)).isFalse();
     }

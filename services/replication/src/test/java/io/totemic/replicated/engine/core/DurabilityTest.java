@@ -53,10 +53,11 @@ final class DurabilityTest {
     }
 
     @Test
-    void shouldStillReportItsDiskBecauseAnOlderBuildWaitsForIt() {
+    void shouldReportItsDiskOnlyBeyondWhatIsConfirmed() {
         confirmedWith(nodes(2, 4), 10);
         confirmedWith(nodes(2, 3), 11);
 
-        assertThat(durability.onStoredHere(entry(11))).isTrue();
+        assertThat(durability.onStoredHere(entry(11))).isFalse();
+        assertThat(durability.onStoredHere(entry(12))).isTrue();
     }
 }

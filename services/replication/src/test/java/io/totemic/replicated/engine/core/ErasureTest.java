@@ -21,7 +21,7 @@ final class ErasureTest {
     private static final GroupMember SECOND = new GroupMember(NodeId.of(2), 1);
     private static final Round ROUND = new Round(8, FIRST, 1);
 
-    private final Erasure erasure = new Erasure(ROUND, List.of(FIRST, SECOND), true);
+    private final Erasure erasure = new Erasure(ROUND, List.of(FIRST, SECOND));
 
     private void deliver(final GroupMember sender, final ReplicaMessage message) {
         erasure.onEvent(new MemberEvent.Delivered(
@@ -38,13 +38,5 @@ final class ErasureTest {
 
         assertThat(erasure.isOver()).isTrue();
         assertThat(erasure.unconfirmed()).isEqualTo(NodeSet.of(NodeId.of(2)));
-    }
-
-    @Test
-    void shouldNotWaitForAnOlderBuild() {
-        final Erasure beside = new Erasure(ROUND, List.of(FIRST, SECOND), false);
-
-        assertThat(beside.isOver()).isTrue();
-        assertThat(beside.unconfirmed().size()).isEqualTo(2);
     }
 }

@@ -6,9 +6,9 @@ package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -302,9 +302,6 @@ final class HandMadeGroup {
     private long ringSeq = 4;
     private int delivered;
 
-    /** The capabilities of all nodes of the ring. */
-    Capabilities capabilities = Capabilities.OWN;
-
     /** Without a provider, every node is quorate. */
     boolean hasProvider = true;
 
@@ -411,7 +408,7 @@ final class HandMadeGroup {
                                 ring,
                                 member.transitionalSet,
                                 verdict,
-                                capabilities),
+                                Level.CURRENT),
                         Arrays.stream(nodes).mapToObj(id -> on(id).self).toList(),
                         joined,
                         left),

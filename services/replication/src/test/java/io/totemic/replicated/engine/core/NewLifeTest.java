@@ -6,8 +6,6 @@ package io.totemic.replicated.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.replicated.core.NewLife;
 import org.junit.jupiter.api.Test;
 
@@ -48,15 +46,6 @@ final class NewLifeTest {
         assertThat(renumbering.of(confirmed)).isEqualTo(confirmed);
         assertThat(renumbering.of(new Mark(last.life(), last.index())))
                 .isEqualTo(new Mark(first.life(), first.index() - 1));
-    }
-
-    @Test
-    void shouldKeepAllNumbersBesideABuildThatWouldNotMoveThem() {
-        group.capabilities = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.JOINT_GUARANTEES.number()));
-
-        recoverFromNodeThree();
-
-        assertThat(group.on(3).renumberings).isEmpty();
     }
 
     @Test

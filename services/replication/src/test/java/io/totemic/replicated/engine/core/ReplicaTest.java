@@ -6,7 +6,7 @@ package io.totemic.replicated.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.group.ChangeReason;
@@ -280,26 +280,6 @@ final class ReplicaTest {
     }
 
     @Test
-    void shouldCountNoWitnessesWhereABuildDoesNotKnowOfThem() {
-        group.capabilities = Capabilities.NONE;
-        begin();
-        group.on(1).execute("a");
-        group.deliverAll(1, 2, 3);
-        group.restart(2);
-        group.ring(2, 3);
-        group.deliverAll(2, 3);
-        assertThat(group.on(3).core.standing()).isEqualTo(Standing.FORGOTTEN);
-        assertThat(group.on(3).begin()).isFalse();
-
-        // The replicas of this group begin a new life by themselves.
-        for (int node = 1; node <= HandMadeGroup.NODES; node++) {
-            group.restart(node);
-        }
-        begin();
-        assertThat(group.on(3).core.standing()).isEqualTo(Standing.SERVING);
-    }
-
-    @Test
     void shouldTellTheEndOfARingFromTheLossOfQuorum() {
         begin();
 
@@ -379,7 +359,8 @@ final class ReplicaTest {
                 last.core.ring(),
                 NodeSet.of(last.self.node()),
                 NodeSet.of(last.self.node()),
-                new QuorumVerdict(QuorumVerdict.State.QUORATE, 3, 2, 2));
+                new QuorumVerdict(QuorumVerdict.State.QUORATE, 3, 2, 2),
+                Level.CURRENT);
         final TreeMap<GroupMember, ChangeReason> left = new TreeMap<>(Map.of(last.self, ChangeReason.LEAVE));
 
         last.core.onConfiguration(

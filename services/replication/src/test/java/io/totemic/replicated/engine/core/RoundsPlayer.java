@@ -5,9 +5,9 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -208,7 +208,7 @@ final class RoundsPlayer {
                 members,
                 cameAlong,
                 new QuorumVerdict(state, 3, members.size(), 2),
-                Capabilities.OWN);
+                Level.CURRENT);
         configure(ring);
     }
 
@@ -219,7 +219,7 @@ final class RoundsPlayer {
                 ring.nodes(),
                 ring.nodes(),
                 ring.verdict(),
-                Capabilities.OWN));
+                Level.CURRENT));
     }
 
     private void configure(final GroupConfiguration next) {

@@ -18,7 +18,7 @@ final class VersionTest {
         final Version present = new Version(4, 8, 1_000_000_000, 1);
         final Version absent = new Version(4, 8, 1_000_000_100, 2);
 
-        assertThat(present.beyondRing(new Position(new RingId(NodeId.of(1), 8), 20, 0)))
+        assertThat(present.inNewLife(new Position(new RingId(NodeId.of(1), 8), 20, 0)))
                 .isGreaterThan(absent);
     }
 }

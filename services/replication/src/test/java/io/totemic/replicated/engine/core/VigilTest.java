@@ -6,8 +6,8 @@ package io.totemic.replicated.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -35,17 +35,17 @@ final class VigilTest {
 
     @BeforeEach
     void join() {
-        configure(Capabilities.OWN);
+        configure();
     }
 
-    private void configure(final Capabilities capabilities) {
+    private void configure() {
         final NodeSet nodes = NodeSet.of(SELF.node()).plus(OTHER.node());
         final QuorumVerdict verdict = new QuorumVerdict(QuorumVerdict.State.QUORATE, 3, 2, 2);
         vigil.onEvent(
                 new MemberEvent.ConfigurationChanged(
                         "group",
                         new GroupConfiguration(
-                                GroupConfiguration.Kind.REGULAR, RING, nodes, nodes, verdict, capabilities),
+                                GroupConfiguration.Kind.REGULAR, RING, nodes, nodes, verdict, Level.CURRENT),
                         List.of(OTHER, SELF),
                         new TreeMap<>(),
                         new TreeMap<>()),
@@ -173,19 +173,8 @@ final class VigilTest {
         standAside();
         deliver(SELF, new ReplicaMessage.Aside(1));
 
-        configure(Capabilities.OWN);
+        configure();
 
         assertThat(verdicts()).containsExactly(Effect.STAND_ASIDE);
-    }
-
-    @Test
-    void shouldNotStandAsideBesideAnOlderBuild() {
-        standAside();
-        configure(Capabilities.NONE);
-        deliver(SELF, new ReplicaMessage.Aside(1));
-        tick(20, 0, true);
-
-        assertThat(verdicts()).isEmpty();
-        assertThat(deliver(OTHER, new ReplicaMessage.Depart())).isTrue();
     }
 }

@@ -6,6 +6,7 @@ package io.totemic.replicated.engine.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -69,6 +70,11 @@ final class WitnessesTest {
 
     private static GroupConfiguration ring(final long seq, final NodeSet nodes, final NodeSet transitionalSet) {
         return new GroupConfiguration(
-                GroupConfiguration.Kind.REGULAR, new RingId(nodes.lowest(), seq), nodes, transitionalSet, OF_FIVE);
+                GroupConfiguration.Kind.REGULAR,
+                new RingId(nodes.lowest(), seq),
+                nodes,
+                transitionalSet,
+                OF_FIVE,
+                Level.CURRENT);
     }
 }

@@ -83,7 +83,7 @@ public final class ReplicaTarget implements FuzzTarget {
                                 version,
                                 true,
                                 NewLife.WHEN_TOLD,
-                                Provenance.MEMORY,
+                                new Provenance(Provenance.Origin.VOLATILE, false, false, false, 0, false, false),
                                 new Counting(
                                         ReplicaSet.of(new ClusterId(5)).changingTo(NodeSet.of(NodeId.of(1))), 0, true),
                                 List.of(version),
