@@ -4,6 +4,7 @@
  */
 package io.totemic;
 
+import io.totemic.annotation.InternalApi;
 import io.totemic.config.NodeConfig;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.QuorumStatus;
@@ -32,9 +33,9 @@ public record ClusterView(
         List<NodeConfig> configured,
         MembershipStatus membership,
         QuorumStatus quorum,
-        TrackerStatus tracker,
-        Map<FrameFault, Long> drops,
-        long handshakes) {
+        @InternalApi TrackerStatus tracker,
+        @InternalApi Map<FrameFault, Long> drops,
+        @InternalApi long handshakes) {
 
     public ClusterView {
         final Map<FrameFault, Long> ordered = new EnumMap<>(FrameFault.class);

@@ -39,11 +39,6 @@ public final class Replicas {
 
     private final Source source;
 
-    /** No replicas, for a {@code ManagementServer} whose node is given in parts. */
-    public Replicas() {
-        this(Engines.create(Source.class, "io.totemic.spi.NodeResources"));
-    }
-
     @InternalApi
     public Replicas(final Source source) {
         this.source = source;

@@ -6,7 +6,6 @@ package io.totemic;
 
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
-import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.group.CpgCounters;
@@ -32,7 +31,7 @@ import org.apache.pekko.actor.typed.ExtensionSetup;
  *
  * <pre>{@code
  * Totemic totemic = Totemic.get(system);
- * totemic.start(ClusterConfig.load(Path.of("corosync.conf")), NodeId.of(1))
+ * totemic.start()
  *     .thenCompose(done -> totemic.join("orders", Order.class, listener))
  *     .thenCompose(group -> group.multicast(new Order(4711)));
  * }</pre>
@@ -87,11 +86,6 @@ public final class Totemic implements Extension, TotemicNode {
      */
     public CompletionStage<Done> start() {
         return lifecycle.start();
-    }
-
-    /** Starts the node {@code self} of {@code cluster} with default limits; see {@link #start(TotemicSettings)}. */
-    public CompletionStage<Done> start(final ClusterConfig cluster, final NodeId self) {
-        return start(TotemicSettings.of(cluster, self));
     }
 
     /**

@@ -14,7 +14,6 @@ import io.totemic.protocol.group.CpgSettings;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.Duration;
 
 /**
  * The settings with which a node is started.
@@ -23,7 +22,8 @@ import java.time.Duration;
  * @param self id of the node to start
  * @param groups limits of the group service
  */
-public record TotemicSettings(ClusterConfig cluster, NodeId self, CpgSettings groups) {
+public record TotemicSettings(
+        ClusterConfig cluster, NodeId self, @InternalApi CpgSettings groups) {
 
     private static final String PATH = "totemic";
 
@@ -49,17 +49,6 @@ public record TotemicSettings(ClusterConfig cluster, NodeId self, CpgSettings gr
                     "is " + nodeId + ", must be 1..4294967295");
         }
         return new TotemicSettings(cluster(totemic), NodeId.of(nodeId), groups(totemic.getConfig("groups")));
-    }
-
-    /** These settings with other limits for the group service. */
-    public TotemicSettings withGroups(final CpgSettings limits) {
-        return new TotemicSettings(cluster, self, limits);
-    }
-
-    /** These settings with another time after which a member that takes no event is evicted from its group. */
-    public TotemicSettings withStall(final Duration stall) {
-        return withGroups(new CpgSettings(
-                groups.creditBytes(), groups.backlogOfNodeBytes(), groups.backlogOfRingBytes(), stall.toNanos()));
     }
 
     private static ClusterConfig cluster(final Config totemic) {

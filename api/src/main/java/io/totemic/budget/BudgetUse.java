@@ -32,16 +32,6 @@ public record BudgetUse(
         largestStates = List.copyOf(largestStates);
     }
 
-    /** Without the names of states. */
-    public BudgetUse(
-            final long usedBytes,
-            final long limitBytes,
-            final Optional<NodeId> smallestNode,
-            final long logTailBytes,
-            final long refusals) {
-        this(usedBytes, limitBytes, smallestNode, logTailBytes, refusals, List.of());
-    }
-
     /** Whether 80 % of the budget or more are in use. */
     public boolean isNearlyFull() {
         return Fill.isNearlyFull(usedBytes, limitBytes);

@@ -45,42 +45,6 @@ public record ReplicationSettings<S, C>(
 
     private static final int MEBIBYTE = 1024 * 1024;
 
-    /** For a state that is in memory only. */
-    public ReplicationSettings(
-            final PayloadCodec<C> commands,
-            final PayloadCodec<S> states,
-            final int replicas,
-            final int chunkBytes,
-            final int waitingBytesMax,
-            final int heldBackBytesMax,
-            final int windowBytes,
-            final NewLife newLife,
-            final Duration handOver) {
-        this(
-                commands,
-                states,
-                replicas,
-                chunkBytes,
-                waitingBytesMax,
-                heldBackBytesMax,
-                windowBytes,
-                newLife,
-                handOver,
-                0);
-    }
-
-    /** With the values that are configured under {@code totemic.replicas}. */
-    public ReplicationSettings(
-            final PayloadCodec<C> commands,
-            final PayloadCodec<S> states,
-            final int replicas,
-            final int chunkBytes,
-            final int waitingBytesMax,
-            final int heldBackBytesMax,
-            final int windowBytes) {
-        this(commands, states, replicas, chunkBytes, waitingBytesMax, heldBackBytesMax, windowBytes, null, null);
-    }
-
     /** The default settings: a {@linkplain #durable() durable} replica on each node, and chunks of 64 KiB. */
     public static <S, C> ReplicationSettings<S, C> of(final PayloadCodec<C> commands, final PayloadCodec<S> states) {
         return ofInMemory(commands, states).durable();
@@ -89,7 +53,8 @@ public record ReplicationSettings<S, C>(
     /** The same for a state that is gone when all nodes have ended. */
     public static <S, C> ReplicationSettings<S, C> ofInMemory(
             final PayloadCodec<C> commands, final PayloadCodec<S> states) {
-        return new ReplicationSettings<>(commands, states, 0, 64 * 1024, 4 * MEBIBYTE, 64 * MEBIBYTE, 4 * MEBIBYTE);
+        return new ReplicationSettings<>(
+                commands, states, 0, 64 * 1024, 4 * MEBIBYTE, 64 * MEBIBYTE, 4 * MEBIBYTE, null, null, 0);
     }
 
     /** A copy with another number of replicas. */

@@ -30,14 +30,14 @@ import java.util.Objects;
  * @param notices parts of the file that have no effect, in the order of its lines
  */
 public record ClusterConfig(
-        TotemConfig totem,
-        NodeListConfig nodeList,
-        QuorumConfig quorum,
-        LoggingConfig logging,
-        SystemConfig system,
-        ProtectionConfig protection,
-        TransportConfig transport,
-        List<ConfigNotice> notices) {
+        @InternalApi TotemConfig totem,
+        @InternalApi NodeListConfig nodeList,
+        @InternalApi QuorumConfig quorum,
+        @InternalApi LoggingConfig logging,
+        @InternalApi SystemConfig system,
+        @InternalApi ProtectionConfig protection,
+        @InternalApi TransportConfig transport,
+        @InternalApi List<ConfigNotice> notices) {
 
     /** Written by some Windows editors at the start of a text file. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
@@ -71,6 +71,7 @@ public record ClusterConfig(
      * @param file the configuration file
      * @throws IOException if the file cannot be read
      */
+    @InternalApi
     public static ParsedConfig read(final Path file) throws IOException {
         return CorosyncConfParser.parse(file.toString(), decode(SmallFile.read(file)));
     }
@@ -86,6 +87,7 @@ public record ClusterConfig(
     }
 
     /** The links that are used; at least one. */
+    @InternalApi
     public LinksConfig links() {
         final List<LinkConfig> complete = transport.links().all().stream()
                 .filter(link -> nodeList.nodes().stream()

@@ -7,10 +7,6 @@ package io.totemic.management;
 import com.sun.management.UnixOperatingSystemMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.totemic.ClusterView;
-import io.totemic.Keys;
-import io.totemic.Quorum;
-import io.totemic.Replicas;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -44,7 +40,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -81,22 +76,6 @@ public final class ManagementServer {
     private final CompletableFuture<Done> stopping = new CompletableFuture<>();
 
     /**
-     * A server for {@code node}, not started yet.
-     *
-     * @param system the actor system that handles the requests
-     * @param addresses formats the addresses of nodes
-     * @param settings where to listen
-     */
-    public ManagementServer(
-            final ActorSystem<?> system,
-            final TotemicNode node,
-            final NodeAddresses addresses,
-            final ManagementSettings settings) {
-        this(system, NodeParts.of(node), ServedCluster.of(addresses), settings);
-        whole = Optional.of(node);
-    }
-
-    /**
      * A server for a node of {@code cluster}, not started yet. It also serves the configuration map, and browsers
      * may use the names in the nodelist.
      *
@@ -104,6 +83,7 @@ public final class ManagementServer {
      * @param keys the configuration map of the node; {@link KeyMap#NONE} if it has none
      * @param settings where to listen
      */
+    @InternalApi
     public ManagementServer(
             final ActorSystem<?> system,
             final TotemicNode node,
@@ -112,36 +92,6 @@ public final class ManagementServer {
             final ManagementSettings settings) {
         this(system, NodeParts.of(node), ServedCluster.of(cluster, keys), settings);
         whole = Optional.of(node);
-    }
-
-    /**
-     * A server for a node that is given in parts and has no replicas.
-     *
-     * @param system the actor system that handles the requests
-     * @param views called once per request, by threads of the actor system
-     * @param addresses formats the addresses of nodes
-     * @param settings where to listen
-     */
-    public ManagementServer(
-            final ActorSystem<?> system,
-            final Supplier<CompletionStage<ClusterView>> views,
-            final Quorum quorum,
-            final Keys keys,
-            final NodeAddresses addresses,
-            final ManagementSettings settings) {
-        this(system, views, quorum, keys, new Replicas(), addresses, settings);
-    }
-
-    /** Like the previous constructor, with the replicas on the node. */
-    public ManagementServer(
-            final ActorSystem<?> system,
-            final Supplier<CompletionStage<ClusterView>> views,
-            final Quorum quorum,
-            final Keys keys,
-            final Replicas replicas,
-            final NodeAddresses addresses,
-            final ManagementSettings settings) {
-        this(system, NodeParts.of(views, quorum, keys, replicas), ServedCluster.of(addresses), settings);
     }
 
     /** With all parts; for tests. */

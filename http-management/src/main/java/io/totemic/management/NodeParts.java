@@ -15,12 +15,10 @@ import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.settings.RingTimers;
 import io.totemic.spi.NodeServices;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -70,22 +68,5 @@ record NodeParts(
         final CompletionStage<QuorumLease> lease = quorum.lease();
         return view.thenCompose(seen -> members.thenCompose(joined ->
                 counters.thenCombine(lease, (counted, until) -> new NodeSnapshot(seen, joined, counted, until))));
-    }
-
-    /** A node without groups and without a journal. */
-    static NodeParts of(
-            final Supplier<CompletionStage<ClusterView>> views,
-            final Quorum quorum,
-            final Keys keys,
-            final Replicas replicas) {
-        return new NodeParts(
-                views,
-                () -> CompletableFuture.completedFuture(Collections.emptySortedMap()),
-                () -> CompletableFuture.completedFuture(new CpgCounters(0, 0, 0, false, 0, 0, 0, 0)),
-                () -> CompletableFuture.completedFuture(Optional.empty()),
-                quorum,
-                keys,
-                replicas,
-                new NodeJournal());
     }
 }

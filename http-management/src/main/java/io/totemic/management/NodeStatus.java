@@ -120,7 +120,8 @@ final class NodeStatus {
                 budget.limitBytes(),
                 budget.smallestNode(),
                 budget.logTailBytes(),
-                budget.refusals());
+                budget.refusals(),
+                List.of());
     }
 
     /** Looks at the node now and then, because an operator often asks only after a keeper has gone. */

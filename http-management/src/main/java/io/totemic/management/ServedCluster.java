@@ -18,10 +18,6 @@ import java.util.TreeSet;
  */
 record ServedCluster(NodeAddresses addresses, List<String> names, KeyMap keys) {
 
-    static ServedCluster of(final NodeAddresses addresses) {
-        return new ServedCluster(addresses, List.of(), KeyMap.NONE);
-    }
-
     static ServedCluster of(final ClusterConfig config, final KeyMap keys) {
         final TreeSet<String> names = new TreeSet<>();
         for (final NodeConfig node : config.nodeList().nodes()) {

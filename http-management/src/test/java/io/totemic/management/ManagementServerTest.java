@@ -81,7 +81,7 @@ final class ManagementServerTest {
                 provider: corosync_votequorum
             }
             """);
-    private final Replicas replicas = new Replicas();
+    private final Replicas replicas = new Replicas(new NodeResources());
     private static final QuorumVerdict PENDING = new QuorumVerdict(QuorumVerdict.State.PENDING, 4, 0, 3);
     private static final QuorumVerdict QUORATE = new QuorumVerdict(QuorumVerdict.State.QUORATE, 4, 3, 3);
 
@@ -350,7 +350,10 @@ final class ManagementServerTest {
 
     private ManagementServer serverOn(final ManagementSettings settings) {
         return new ManagementServer(
-                system, view::get, quorum, new PlayedKeys(), replicas, NodeAddresses.of(CONFIG), settings);
+                system,
+                PlayedNode.parts(view::get, quorum, new PlayedKeys(), replicas),
+                new ServedCluster(NodeAddresses.of(CONFIG), List.of(), KeyMap.NONE),
+                settings);
     }
 
     private void answer(final ClusterView cluster) {

@@ -15,6 +15,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
+import io.totemic.spi.NodeResources;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -59,11 +60,11 @@ final class OpenApiTest {
                 new TreeMap<>(Map.of(prefix + (isStatistics ? "stats.a" : "totem.version"), "2")));
         server = new ManagementServer(
                 system,
-                NodeParts.of(
+                PlayedNode.parts(
                         () -> CompletableFuture.completedFuture(PlayedNode.view()),
                         new PlayedQuorum(),
                         new PlayedKeys(),
-                        new Replicas()),
+                        new Replicas(new NodeResources())),
                 new ServedCluster(new NodeAddresses("house", 5405), List.of(), keys),
                 new ManagementSettings("127.0.0.1", 0, Duration.ofSeconds(2)));
         bound = server.start().toCompletableFuture().get(20, TimeUnit.SECONDS);

@@ -7,6 +7,7 @@ package io.totemic.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.NodeId;
@@ -124,7 +125,7 @@ final class PekkoManagementTest {
                     .isEqualTo(404);
 
             Totemic.get(server.system)
-                    .start(loneNode(folder), NodeId.of(1))
+                    .start(TotemicSettings.of(loneNode(folder), NodeId.of(1)))
                     .toCompletableFuture()
                     .join();
 

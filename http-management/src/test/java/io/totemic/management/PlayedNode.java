@@ -5,7 +5,11 @@
 package io.totemic.management;
 
 import io.totemic.ClusterView;
+import io.totemic.Keys;
+import io.totemic.Quorum;
+import io.totemic.Replicas;
 import io.totemic.config.NodeConfig;
+import io.totemic.journal.NodeJournal;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -16,10 +20,16 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.protocol.group.CpgCounters;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** What node 1 of a cluster of two knows. */
 public final class PlayedNode {
@@ -49,5 +59,22 @@ public final class PlayedNode {
 
     private static NodeConfig node(final int id) {
         return new NodeConfig(NodeId.of(id), "db" + id, List.of("127.0.0." + id), 0, 1);
+    }
+
+    /** A node without groups and without a journal. */
+    static NodeParts parts(
+            final Supplier<CompletionStage<ClusterView>> views,
+            final Quorum quorum,
+            final Keys keys,
+            final Replicas replicas) {
+        return new NodeParts(
+                views,
+                () -> CompletableFuture.completedFuture(Collections.emptySortedMap()),
+                () -> CompletableFuture.completedFuture(new CpgCounters(0, 0, 0, false, 0, 0, 0, 0)),
+                () -> CompletableFuture.completedFuture(Optional.empty()),
+                quorum,
+                keys,
+                replicas,
+                new NodeJournal());
     }
 }

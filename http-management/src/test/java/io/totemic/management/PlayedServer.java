@@ -7,6 +7,7 @@ package io.totemic.management;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
 import io.totemic.management.access.AccessSettings;
+import io.totemic.spi.NodeResources;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,11 +29,11 @@ final class PlayedServer implements AutoCloseable {
 
     final ActorSystem<Void> system;
     final Map<String, String> written = new ConcurrentHashMap<>();
-    final NodeParts node = NodeParts.of(
+    final NodeParts node = PlayedNode.parts(
             () -> CompletableFuture.completedFuture(PlayedNode.view()),
             new PlayedQuorum(),
             new PlayedKeys(),
-            new Replicas());
+            new Replicas(new NodeResources()));
 
     int port;
     int httpsPort;

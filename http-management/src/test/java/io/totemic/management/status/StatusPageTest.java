@@ -106,7 +106,7 @@ final class StatusPageTest {
     private OptionalInt mayFailWithDevice = OptionalInt.empty();
     private Disturbances pauses = new Disturbances(0, 0, 0);
 
-    private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0);
+    private BudgetUse budget = new BudgetUse(0, 1 << 20, Optional.empty(), 0, 0, List.of());
     private List<StateUse> states = List.of();
     private Optional<NextStart> nextStart = Optional.empty();
 
@@ -164,7 +164,7 @@ final class StatusPageTest {
                         0),
                 new StateUse(
                         "totemic.map/roomy", "the map roomy", new Footprint(WHEN_FULL, 0, 51 << 20, 64 << 20, 9), 0));
-        budget = new BudgetUse(103 << 20, 128 << 20, Optional.of(THREE), 0, 0);
+        budget = new BudgetUse(103 << 20, 128 << 20, Optional.of(THREE), 0, 0, List.of());
 
         final StatusView view = view(ALL, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
 
@@ -400,7 +400,7 @@ final class StatusPageTest {
         ofStates.add(new StateType.Warning("queue exports has 340 ready jobs and no consumer", true));
         groups.put("totemic.locks/totemic.leader/scheduler", List.of(new GroupMember(THREE, 0)));
         groups.put("totemic.roles/import", List.of(new GroupMember(ONE, 0)));
-        budget = new BudgetUse(12 << 10, 64 << 20, Optional.empty(), 0, 0);
+        budget = new BudgetUse(12 << 10, 64 << 20, Optional.empty(), 0, 0, List.of());
 
         final StatusView view = quorate(ALL);
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.cmap.core.CmapTracker;
 import io.totemic.cmap.core.CmapType;
 import io.totemic.config.ClusterConfig;
@@ -102,7 +103,9 @@ final class ClientBudgetsTest {
                 "budget",
                 ConfigFactory.parseString("totemic.clients.budget = 8 MiB").withFallback(ConfigFactory.load()));
         final Totemic totemic = Totemic.get(system);
-        totemic.start(config, NodeId.of(1)).toCompletableFuture().join();
+        totemic.start(TotemicSettings.of(config, NodeId.of(1)))
+                .toCompletableFuture()
+                .join();
         CorosyncClients.serve(
                         system,
                         totemic,

@@ -12,6 +12,7 @@ import io.totemic.ByteGroup;
 import io.totemic.Quorum;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
 import io.totemic.ipc.core.CmapMessages;
@@ -110,7 +111,7 @@ class CorosyncClientsTest {
         final ClusterConfig config = ClusterConfig.fromText(text);
         system = ActorSystem.create(Behaviors.empty(), "clients", ConfigFactory.load());
         totemic = Totemic.get(system);
-        totemic.start(config, SELF).toCompletableFuture().get(30, TimeUnit.SECONDS);
+        totemic.start(TotemicSettings.of(config, SELF)).toCompletableFuture().get(30, TimeUnit.SECONDS);
         configuration = new ServedConfiguration(config, WrittenKeys.of(text));
         CorosyncClients.serve(system, totemic, configuration, NodeControl.NONE, PREFIX)
                 .toCompletableFuture()

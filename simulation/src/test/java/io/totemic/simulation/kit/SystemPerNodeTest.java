@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.ByteGroup;
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -52,7 +53,7 @@ final class SystemPerNodeTest {
     private static Behavior<Object> application(final ActorRef<String> probe) {
         return Behaviors.setup(context -> {
             final Totemic totemic = Totemic.get(context.getSystem());
-            context.pipeToSelf(totemic.start(CONFIG, NodeId.of(1)), Started::new);
+            context.pipeToSelf(totemic.start(TotemicSettings.of(CONFIG, NodeId.of(1))), Started::new);
             final ActorRef<MemberEvent> listener = context.messageAdapter(MemberEvent.class, event -> event);
             final List<ByteGroup> groups = new ArrayList<>();
             return Behaviors.receive(Object.class)

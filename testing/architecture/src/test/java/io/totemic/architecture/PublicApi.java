@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What applications may rely on: the public types of the packages that the manual names, and every type of ours that
- * their signatures mention. The engines are not part of it, nor is whatever is marked {@link InternalApi}.
+ * What applications may rely on: the types that the manual shows, the exceptions and annotations of their packages, and
+ * every type of ours that their signatures mention. Whatever is marked {@link InternalApi} is no part of it.
  */
 final class PublicApi {
 
@@ -62,8 +62,7 @@ final class PublicApi {
             "io.totemic.stream",
             "io.totemic.supervision",
             "io.totemic.queue",
-            "io.totemic.topic",
-            "io.totemic.trace");
+            "io.totemic.topic");
 
     /** Classes have promised the methods of these interfaces themselves, some with narrower types. */
     private static final Set<String> PROMISED_BY_CLASSES = Set.of("Coordinator", "Election", "OpenState", "SharedMap");
@@ -71,18 +70,25 @@ final class PublicApi {
     private final TreeMap<String, Class<?>> types = new TreeMap<>();
     private final TreeSet<String> leaks = new TreeSet<>();
 
-    private PublicApi() {}
+    private final Manual manual;
+
+    private PublicApi(final Manual manual) {
+        this.manual = manual;
+    }
 
     /** Reads the classes on the class path. */
-    static PublicApi read() {
-        final PublicApi api = new PublicApi();
+    static PublicApi read(final Manual manual) {
+        final PublicApi api = new PublicApi(manual);
         final Deque<Class<?>> open = new ArrayDeque<>();
         for (final JavaClass type : new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
                 .importPackages("io.totemic")) {
             if (PACKAGES.contains(type.getPackageName()) && type.getModifiers().contains(JavaModifier.PUBLIC)) {
                 final Class<?> loaded = type.reflect();
-                if (isPublic(loaded) && !isInternal(loaded)) {
+                final boolean isMet = manual.showsType(loaded.getName())
+                        || loaded.isAnnotation()
+                        || Exception.class.isAssignableFrom(loaded);
+                if (isMet && isPublic(loaded) && !isInternal(loaded)) {
                     open.add(loaded);
                 }
             }
@@ -90,7 +96,7 @@ final class PublicApi {
         while (!open.isEmpty()) {
             final Class<?> type = open.pop();
             if (api.types.putIfAbsent(type.getName(), type) == null) {
-                mentioned(type).forEach((mentioned, where) -> {
+                api.mentioned(type).forEach((mentioned, where) -> {
                     if (isInternal(mentioned)) {
                         api.leaks.add(where + " mentions " + mentioned.getName());
                     } else {
@@ -129,7 +135,7 @@ final class PublicApi {
                 || (type.getEnclosingClass() != null && isInternal(type.getEnclosingClass()));
     }
 
-    private static Stream<Member> members(final Class<?> type) {
+    private Stream<Member> members(final Class<?> type) {
         // What a class inherits from an internal one, it promises itself.
         final boolean hasInternalBase = type.getSuperclass() != null && isInternal(type.getSuperclass());
         final Member[] inherited = Arrays.stream(type.getMethods())
@@ -139,7 +145,13 @@ final class PublicApi {
                 .flatMap(Arrays::stream)
                 .filter(member -> Modifier.isPublic(member.getModifiers()) && !member.isSynthetic())
                 .filter(member -> !((AnnotatedElement) member).isAnnotationPresent(InternalApi.class))
-                .filter(member -> !isRepeated(member));
+                .filter(member -> !isRepeated(member))
+                .filter(member -> !(member instanceof Constructor<?>) || isMadeByApplications(type));
+    }
+
+    /** Values and settings may get more components, so applications receive them. Nested records are messages. */
+    private boolean isMadeByApplications(final Class<?> type) {
+        return !type.isRecord() || type.isMemberClass() || manual.constructs(type.getSimpleName());
     }
 
     /** Declared by a supertype that applications know, or by each enum. */
@@ -156,18 +168,18 @@ final class PublicApi {
     }
 
     /** Types of ours in the signatures of a type, each with one place. */
-    private static Map<Class<?>, String> mentioned(final Class<?> type) {
+    private Map<Class<?>, String> mentioned(final Class<?> type) {
         final Map<Class<?>, String> found = new LinkedHashMap<>();
         supertypes(type).forEach(supertype -> collect(supertype, type.getName(), found));
         members(type).forEach(member -> {
             final String where = type.getName() + "." + describe(member);
             typesOf(member).forEach(each -> collect(each, where, found));
         });
-        if (type.isSealed()) {
-            Arrays.stream(type.getPermittedSubclasses())
-                    .filter(each -> isPublic(each) && !isInternal(each))
-                    .forEach(each -> collect(each, type.getName(), found));
-        }
+        Stream.concat(
+                        Stream.of(type.getDeclaredClasses()),
+                        type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.empty())
+                .filter(each -> isPublic(each) && !isInternal(each))
+                .forEach(each -> collect(each, type.getName(), found));
         return found;
     }
 

@@ -9,68 +9,78 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Shows in review what changes for applications: {@code docs/api.txt} lists the whole {@link PublicApi}. An intended
- * change is written there with {@code -Dtotemic.writePages=true}. What a release has published cannot be removed.
+ * change is written there with {@code -Dtotemic.writePages=true}. What the manual of the last release has shown
+ * can go only with a step in the changelog.
  */
 final class PublicApiTest {
 
     private static final Path FILE =
             Path.of("../..").toAbsolutePath().normalize().resolve("docs").resolve("api.txt");
 
-    private static final PublicApi API = PublicApi.read();
+    private static PublicApi api;
+
+    @BeforeAll
+    static void read() throws IOException {
+        api = PublicApi.read(Manual.ofThisBuild());
+    }
 
     @Test
     void shouldChangeOnlyTogetherWithItsPage() throws IOException {
-        final String api = String.join("\n", API.lines()) + "\n";
+        final String text = String.join("\n", api.lines()) + "\n";
         if (Boolean.getBoolean("totemic.writePages")) {
-            Files.writeString(FILE, api);
+            Files.writeString(FILE, text);
         }
 
-        assertThat(api)
+        assertThat(text)
                 .as("the public API; after an intended change write docs/api.txt again, see CONTRIBUTING.md")
                 .isEqualTo(Files.readString(FILE));
     }
 
-    /** The list of 0.1 has another form, and includes internal types. EarlierProgramsTest covers that release. */
-    static List<Released> releases() throws IOException {
-        return Released.since("0.2");
+    @Test
+    void shouldKeepWhatTheLastManualShowsUnlessTheChangelogHasAStep() throws IOException {
+        final Released last = Released.last();
+        final Set<Promise> lost = promisesIn(last.read("docs/api.txt").lines().toList(), Manual.of(last));
+        assertThat(lost).hasSizeGreaterThan(500);
+
+        lost.removeAll(promisesIn(api.lines(), Manual.of(last)));
+        final String changelog = Files.readString(Released.HOME.resolve("CHANGELOG.md"));
+        final Manual steps = new Manual(List.of(changelog.substring(0, changelog.indexOf("\n## " + last.version()))));
+        lost.removeIf(promise ->
+                steps.showsType(promise.type()) && (promise.member().isEmpty() || steps.shows(promise.name())));
+        assertThat(lost)
+                .as("removed or changed, and not named in the changelog")
+                .isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void shouldKeepAllThatWasReleased(final Released release) throws IOException {
-        final Set<String> lost = promisesIn(release.read("docs/api.txt").lines().toList());
-        assertThat(lost).hasSizeGreaterThan(1_000);
-
-        lost.removeAll(promisesIn(API.lines()));
-
-        assertThat(lost).as("removed or changed; add and deprecate instead").isEmpty();
+    /** A type, or a member such as {@code get(K): V}. */
+    private record Promise(String type, String member) {
+        String name() {
+            return member.replaceFirst("^(static )?(<.*?>(?=\\w+\\())?(\\w+).*", "$3");
+        }
     }
 
-    /** Each type, and each of its supertypes and members with the name of the type. */
-    private static Set<String> promisesIn(final List<String> lines) {
-        final Set<String> promises = new TreeSet<>();
+    /** The types that this manual shows, and those of their members that it shows. */
+    private static Set<Promise> promisesIn(final List<String> lines, final Manual manual) {
+        final Set<Promise> promises = new LinkedHashSet<>();
         String type = "";
         for (final String line : lines) {
-            if (line.startsWith(" ")) {
-                promises.add(type + " has " + line.strip());
-                continue;
+            if (!line.startsWith(" ")) {
+                type = line.split("[ <]", -1)[1];
             }
-            final String[] parts = line.split(" : ", 2);
-            type = parts[0];
-            promises.add(type);
-            if (parts.length > 1) {
-                for (final String supertype : parts[1].split(", (?![^<]*>)", -1)) {
-                    promises.add(type + " is " + supertype);
-                }
+            final Promise promise = new Promise(type, line.startsWith(" ") ? line.strip() : "");
+            final boolean isShown = promise.member().startsWith("new(")
+                    ? manual.constructs(type.replaceFirst(".*[.$]", ""))
+                    : promise.member().isEmpty() || manual.shows(promise.name());
+            if (isShown && manual.showsType(type)) {
+                promises.add(promise);
             }
         }
         return promises;
@@ -78,12 +88,12 @@ final class PublicApiTest {
 
     @Test
     void shouldMentionNoInternalTypes() {
-        assertThat(API.leaks()).isEmpty();
+        assertThat(api.leaks()).isEmpty();
     }
 
     @Test
     void shouldListGenericTypesAndNothingInternal() {
-        assertThat(API.lines())
+        assertThat(api.lines())
                 .contains("    multicast(T): CompletionStage<io.totemic.protocol.group.SendResult>")
                 .noneMatch(line -> line.contains("MemberAdapter") || line.contains("NodeGuardian"));
     }

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A line of {@code .ci/releases}. The files of a release come from Git, where nobody can edit them. */
@@ -30,17 +32,30 @@ record Released(String version, String commit) {
         return releases;
     }
 
-    /** The text of the only file of this release whose path ends so. Modules may have moved since. */
-    String read(final String ending) throws IOException {
-        final List<String> paths = git("ls-tree", "-r", "--name-only", commit)
-                .lines()
-                .filter(path -> path.endsWith(ending))
-                .toList();
-        assertThat(paths).as(ending + " in " + version).hasSize(1);
-        return git("show", commit + ":" + paths.get(0));
+    static Released last() throws IOException {
+        final List<Released> all = since("0.1");
+        return all.get(all.size() - 1);
     }
 
-    private String git(final String... arguments) throws IOException {
+    /** The text of the only file of this release whose path ends so. Modules may have moved since. */
+    String read(final String ending) throws IOException {
+        final List<String> texts = readAll(path -> path.endsWith(ending));
+        assertThat(texts.size()).as("files like %s in %s", ending, version).isOne();
+        return texts.get(0);
+    }
+
+    List<String> readAll(final Predicate<String> isWanted) throws IOException {
+        final List<String> texts = new ArrayList<>();
+        for (final String path : git("ls-tree", "-r", "--name-only", commit)
+                .lines()
+                .filter(isWanted)
+                .toList()) {
+            texts.add(git("show", commit + ":" + path));
+        }
+        return texts;
+    }
+
+    static String git(final String... arguments) throws IOException {
         final Process git = new ProcessBuilder(
                         Stream.concat(Stream.of("git"), Stream.of(arguments)).toList())
                 .directory(HOME.toFile())
@@ -48,7 +63,7 @@ record Released(String version, String commit) {
                 .start();
         final String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(git.onExit().join().exitValue())
-                .withFailMessage("release %s needs a clone with the whole history: %s", version, output)
+                .withFailMessage("this test needs a clone with the whole history: %s", output)
                 .isZero();
         return output;
     }

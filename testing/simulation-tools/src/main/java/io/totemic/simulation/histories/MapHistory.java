@@ -155,7 +155,8 @@ final class MapHistory implements History {
                 variation.hasBlockedReplicas() ? HELD_BACK_BYTES : usual.heldBackBytesMax(),
                 usual.windowBytes(),
                 usual.newLife(),
-                usual.handOver());
+                usual.handOver(),
+                usual.logBytes());
     }
 
     /**

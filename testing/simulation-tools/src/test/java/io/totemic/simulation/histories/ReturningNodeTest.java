@@ -109,7 +109,16 @@ final class ReturningNodeTest {
     void shouldCatchUpAlthoughWritersOutrunTheFirstTransfer(final SimulatedCluster simulated) {
         final byte[] state = new byte[50 * VALUE_BYTES];
         final ReplicationSettings<byte[], byte[]> settings = new ReplicationSettings<>(
-                PayloadCodec.BYTES, PayloadCodec.BYTES, 0, VALUE_BYTES, 1 << 20, 20 * state.length, 1 << 20);
+                PayloadCodec.BYTES,
+                PayloadCodec.BYTES,
+                0,
+                VALUE_BYTES,
+                1 << 20,
+                20 * state.length,
+                1 << 20,
+                null,
+                null,
+                0);
         final PerNode<ReplicatedStateMachine.Command<byte[], byte[], Integer>> replicas = simulated.spawnOnEach(
                 "replica", node -> ReplicatedStateMachine.create(node, "it", new Register(() -> {}), settings));
         simulated.start().awaitOneRing().runFor(Duration.ofSeconds(1)).kill(3);

@@ -5,6 +5,7 @@
 package io.totemic.systemtests.member;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.protocol.NodeId;
@@ -75,7 +76,9 @@ public final class CountingMemberCommand implements Callable<Integer> {
                         Totemic.get(context.getSystem()), "count", machine, machine.settings())),
                 "counting");
         final Totemic totemic = Totemic.get(replica);
-        totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        totemic.start(TotemicSettings.of(config, NodeId.of(nodeId)))
+                .toCompletableFuture()
+                .get();
         if (hasDuties) {
             replica.systemActorOf(Duties.create(totemic), "duties", Props.empty());
         }

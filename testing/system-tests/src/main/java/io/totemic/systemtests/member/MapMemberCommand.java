@@ -5,6 +5,7 @@
 package io.totemic.systemtests.member;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.map.MapSettings;
@@ -64,7 +65,9 @@ public final class MapMemberCommand implements Callable<Integer> {
         final MapSettings<String, Long> plain = MapSettings.ofInMemory(String.class, Long.class);
         final MapSettings<String, Long> settings = hasLeasedReads ? plain.withLeasedReads() : plain;
         map = ReplicatedMap.open(totemic, "counts", isDurable ? settings.durable(LOG_BYTES) : settings);
-        totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        totemic.start(TotemicSettings.of(config, NodeId.of(nodeId)))
+                .toCompletableFuture()
+                .get();
         if (hasLeasedReads) {
             reads = new ReadChecker(map, configFile.resolveSibling("highest-place"));
             Child.listenerThread().execute(reads::run);

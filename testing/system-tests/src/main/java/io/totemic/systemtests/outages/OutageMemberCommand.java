@@ -5,6 +5,7 @@
 package io.totemic.systemtests.outages;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.lock.Locks;
@@ -42,7 +43,9 @@ public final class OutageMemberCommand implements Callable<Integer> {
         NodeLogging.configure(config.logging(), System.err);
         final ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "outages");
         final Totemic totemic = Totemic.get(system);
-        totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        totemic.start(TotemicSettings.of(config, NodeId.of(nodeId)))
+                .toCompletableFuture()
+                .get();
         final ReplicatedMap<String, byte[]> map =
                 ReplicatedMap.open(totemic, "written", MapSettings.of(String.class, byte[].class));
         final LockHolder holder = new LockHolder(Locks.open(totemic, "contested"));

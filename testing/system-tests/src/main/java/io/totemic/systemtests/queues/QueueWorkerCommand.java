@@ -5,6 +5,7 @@
 package io.totemic.systemtests.queues;
 
 import io.totemic.Totemic;
+import io.totemic.TotemicSettings;
 import io.totemic.async.DaemonThreads;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.logging.NodeLogging;
@@ -70,7 +71,9 @@ public final class QueueWorkerCommand implements Callable<Integer> {
         final Totemic totemic = Totemic.get(system);
         jobs = ReplicatedQueue.open(totemic, "jobs", QueueSettings.of(Long.class));
         final WorkQueue<Long> timers = ReplicatedQueue.open(totemic, "timers", QueueSettings.of(Long.class));
-        totemic.start(config, NodeId.of(nodeId)).toCompletableFuture().get();
+        totemic.start(TotemicSettings.of(config, NodeId.of(nodeId)))
+                .toCompletableFuture()
+                .get();
         jobs.consumeAsync(SLOTS, PROMPT, this::work);
         timers.consume(1, PROMPT, job -> {
             final long dueMs = job.due().toEpochMilli();
