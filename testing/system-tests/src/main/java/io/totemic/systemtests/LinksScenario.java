@@ -13,7 +13,6 @@ import io.totemic.systemtests.harness.RingLog;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.Traffic;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -34,9 +33,6 @@ final class LinksScenario extends Scenario {
 
     @Option(names = "--mode", defaultValue = "passive", description = "The link_mode; by default ${DEFAULT-VALUE}.")
     private String mode;
-
-    @Option(names = "--old", description = "A built checkout without redundant links, to run node 3 from at the end.")
-    private Path old;
 
     @Option(names = "--keep", description = "Keep the directory with configurations and logs.")
     private boolean isKept;
@@ -72,9 +68,6 @@ final class LinksScenario extends Scenario {
             unnoticed("link 0 down from the start", () -> {}, hosts::heal);
             withOneRing();
             withNewRings();
-            if (old != null) {
-                withOldBuild();
-            }
             traffic.claimNoFaults();
             report().claim(ring.exceptions().isEmpty(), "no exceptions: %s", ring.exceptions());
         }
@@ -138,23 +131,6 @@ final class LinksScenario extends Scenario {
         final long tookMs = System.currentTimeMillis() - killedMs;
         report().claim(tookMs < 3000, "the last will of node 3 came over link 1: a new ring after %d ms", tookMs);
         hosts.heal();
-    }
-
-    private void withOldBuild() throws Exception {
-        ring.startMember(
-                3,
-                List.of(),
-                List.of(old.toAbsolutePath().resolve("totemic").toString(), "bench", "member"),
-                List.of());
-        unnoticed(
-                "node 3 has an old build, link 1 cut",
-                () -> hosts.setCut(1, 1, Cut.SILENT, true),
-                () -> hosts.setCut(1, 1, Cut.SILENT, false));
-        final String rule = " INPUT -s " + hosts.address(1) + " -j DROP";
-        unnoticed(
-                "node 3 has an old build, link 0 cut between the others",
-                () -> hosts.run(2, "iptables -A" + rule),
-                () -> hosts.run(2, "iptables -D" + rule));
     }
 
     private void unnoticed(final String what, final Traffic.Action fault, final Traffic.Action repair)

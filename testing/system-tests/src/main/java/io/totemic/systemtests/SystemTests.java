@@ -91,6 +91,7 @@ import picocli.CommandLine.Command;
             SteadyScenario.class,
             SubscriberScenario.class,
             TakeoverScenario.class,
+            TooOldScenario.class,
             UpgradeScenario.class,
             WrongLinkScenario.class,
             MemberCommand.class,

@@ -63,11 +63,6 @@ public final class GreedyClientsScenario extends Scenario {
             description = "By default ${DEFAULT-VALUE}.")
     private List<String> inputs;
 
-    @Option(
-            names = "--earlier",
-            description = "The script totemic of an earlier build, which runs node 3. That gets no greedy clients.")
-    private Path earlier;
-
     private final List<NodeProcess> started = new ArrayList<>();
     private Hosts hosts;
     private Ring ring;
@@ -88,7 +83,7 @@ public final class GreedyClientsScenario extends Scenario {
             ring = nodes;
             program = CProgram.compile(
                     getClass(), "greedy-client", ring.directory(), "-lcpg", "-l:libcmap.so.4", "-lpthread");
-            ring.nodes().forEach(node -> ring.startMember(node, List.of(), daemon(node), List.of()));
+            ring.nodes().forEach(node -> ring.startMember(node, List.of(), daemon(), List.of()));
             ring.awaitRing();
             final long formations = ring.formations();
             awaitClientsServed();
@@ -106,16 +101,9 @@ public final class GreedyClientsScenario extends Scenario {
         }
     }
 
-    private List<String> daemon(final int node) {
-        if (node > currentNodes()) {
-            return List.of(earlier.toAbsolutePath().toString(), "node");
-        }
+    private static List<String> daemon() {
         return Commands.java(Stream.concat(HEAP.stream(), Stream.of(Daemon.class.getName(), "node"))
                 .toArray(String[]::new));
-    }
-
-    private int currentNodes() {
-        return earlier == null ? NODES : NODES - 1;
     }
 
     /** Also loads the classes for metrics. */
@@ -137,7 +125,7 @@ public final class GreedyClientsScenario extends Scenario {
     }
 
     private List<NodeProcess> startModest(final int forSeconds) {
-        return Ring.nodes(currentNodes()).stream()
+        return Ring.nodes(NODES).stream()
                 .map(node -> start(node, "modest", forSeconds, options.httpPort(node)))
                 .toList();
     }
@@ -163,8 +151,7 @@ public final class GreedyClientsScenario extends Scenario {
             throws InterruptedException {
         final int members = senders.size() + receivers.size();
         final String group = "long-" + started.size();
-        // An earlier build holds each message whole.
-        final int bytes = (earlier == null ? 60 : 40) * MIB;
+        final int bytes = 60 * MIB;
         final List<NodeProcess> all = new ArrayList<>();
         for (int i = 0; i < members; i++) {
             final boolean isSender = i < senders.size();
@@ -202,7 +189,7 @@ public final class GreedyClientsScenario extends Scenario {
             final String kind = input.equals("all") ? KINDS.get(i % KINDS.size()) : input;
             // Most are on one node. Those that send have partners on the others.
             final boolean isSending = kind.equals("flood") || kind.equals("deaf");
-            final int node = isSending && i % 4 == 3 ? 2 + i / 4 % (currentNodes() - 1) : 1;
+            final int node = isSending && i % 4 == 3 ? 2 + i / 4 % (NODES - 1) : 1;
             final int bytes =
                     input.equals("all") && kind.equals("deaf") && i % 2 == 0 ? 60 * MIB : i % 5 == 0 ? 2000 : 1_000_000;
             greedy.add(

@@ -4,10 +4,10 @@
  */
 package io.totemic.systemtests.clients;
 
+import io.totemic.systemtests.harness.Build;
+import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,16 +21,10 @@ record Rivals(NodeProcess java, List<NodeProcess> python) {
     static final String CUT = "cut";
 
     static List<String> pythonCommand(final String name, final List<String> servers) {
-        final Path home = Path.of(System.getProperty("totemic.home", ".")).toAbsolutePath();
-        final List<String> command = new ArrayList<>(List.of(
-                "env",
-                "PYTHONPATH=" + home.resolve("integrations/python"),
-                "python3",
-                "-B",
-                home.resolve("testing/system-tests/src/main/python/rival.py").toString(),
-                name));
-        command.addAll(servers);
-        return command;
+        return Commands.python(
+                Build.currentHome(),
+                "rival.py",
+                Stream.concat(Stream.of(name), servers.stream()).toList());
     }
 
     private List<NodeProcess> all() {

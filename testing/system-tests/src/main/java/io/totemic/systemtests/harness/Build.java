@@ -41,10 +41,14 @@ public record Build(String name, List<String> member, boolean isCurrent) {
         return new Build(commit, List.of(home.resolve("totemic").toString(), "bench", "member"), false);
     }
 
+    /** The checkout of the build that runs the scenario. */
+    public static Path currentHome() {
+        return Path.of(System.getProperty("totemic.home", ".")).toAbsolutePath();
+    }
+
     /** The checkout of a commit in {@code directory}, which is made and built unless it is there. */
     public static Path homeOf(final String commit, final Path directory) throws IOException, InterruptedException {
-        final String repository =
-                run(List.of("git", "-C", System.getProperty("totemic.home", "."), "rev-parse", "--show-toplevel"));
+        final String repository = run(List.of("git", "-C", currentHome().toString(), "rev-parse", "--show-toplevel"));
         final String hash = run(List.of("git", "-C", repository, "rev-parse", "--verify", commit + "^{commit}"));
         final Path home = directory.resolve("totemic-" + hash);
         if (!Files.exists(home)) {

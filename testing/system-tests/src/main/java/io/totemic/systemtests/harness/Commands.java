@@ -58,6 +58,21 @@ public final class Commands {
         return changed;
     }
 
+    /** Starts a script of this module with the Python client of the build in {@code home}. */
+    public static List<String> python(final Path home, final String script, final List<String> arguments) {
+        final List<String> command = new ArrayList<>(List.of(
+                "env",
+                "PYTHONPATH=" + home.resolve("integrations/python"),
+                "python3",
+                "-B",
+                Build.currentHome()
+                        .resolve("testing/system-tests/src/main/python")
+                        .resolve(script)
+                        .toString()));
+        command.addAll(arguments);
+        return command;
+    }
+
     /** A command of {@code totemic}, such as {@code node}. */
     public static List<String> totemic(final String... arguments) {
         final List<String> command = java(Daemon.class.getName());

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** The child's side of a {@link ContestedLock}. Uses only the released API, so that it runs on other builds too. */
+/** The child's side of a {@link ContestedLock}. */
 public final class LockHolder {
     private static final long POLL_NS = 2_000_000;
     private final Locks locks;

@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Totemic;
 import io.totemic.config.ClusterConfig;
-import io.totemic.config.LoggingConfig;
+import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
@@ -17,7 +17,6 @@ import io.totemic.systemtests.harness.Child;
 import io.totemic.systemtests.harness.CorosyncConf;
 import io.totemic.systemtests.outages.LockHolder;
 import java.io.File;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
@@ -28,10 +27,11 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * A child of a scenario with a durable map and a lock table. It uses only the released API, so that it runs on the jars
- * of other builds too. Its own commands are answered by a line {@code SAID ...}.
+ * A child of a scenario with a durable map and a lock table. Its own commands are answered by a line {@code SAID ...}.
+ *
+ * <p>The scenario {@code upgrade-state} also starts this class of the last release, so its commands and lines must stay
+ * as they are.
  */
-@SuppressWarnings("deprecation") // this class also runs on the jars of releases that lack the new names
 public final class Application {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     private static final long PAUSE_MS = 5;
@@ -53,13 +53,10 @@ public final class Application {
 
     /** The argument is the path of a file with HOCON. */
     public static void main(final String[] arguments) throws Exception {
-        logging()
-                .getMethod("configure", LoggingConfig.class, OutputStream.class)
-                .invoke(
-                        null,
-                        ClusterConfig.fromText(new CorosyncConf(1, node -> "127.0.0.1").toString())
-                                .logging(),
-                        System.err);
+        NodeLogging.configure(
+                ClusterConfig.fromText(new CorosyncConf(1, node -> "127.0.0.1").toString())
+                        .logging(),
+                System.err);
         try {
             final Application application = new Application(new File(arguments[0]));
             final LockHolder holder = new LockHolder(application.locks);
@@ -160,14 +157,5 @@ public final class Application {
 
     private static <T> T await(final CompletionStage<T> stage) {
         return stage.toCompletableFuture().join();
-    }
-
-    /** The jars of releases have this class in another package. */
-    private static Class<?> logging() throws ClassNotFoundException {
-        try {
-            return Class.forName("io.totemic.daemon.logging.NodeLogging");
-        } catch (final ClassNotFoundException ofRelease) {
-            return Class.forName("io.totemic.daemon.NodeLogging");
-        }
     }
 }

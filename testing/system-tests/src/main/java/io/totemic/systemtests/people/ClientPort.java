@@ -14,7 +14,7 @@ import io.totemic.topic.TopicSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Lets an {@link Application} serve {@link MailClient}s. The jars of the first three releases cannot load this. */
+/** Lets an {@link Application} serve {@link MailClient}s. */
 final class ClientPort {
     private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(2);
 

@@ -20,7 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A child of a scenario that is a client of {@link Application}s. It writes to their map, takes turns at a lock, puts
- * jobs, and publishes each job that it runs. It uses only the released API, so it runs on the jars of other builds too.
+ * jobs, and publishes each job that it runs.
+ *
+ * <p>The scenario {@code upgrade-state} also starts this class of the last release, so its lines must stay as they are.
  */
 public final class MailClient {
     static final String QUEUE = "mails";

@@ -5,6 +5,7 @@
 package io.totemic.systemtests.people;
 
 import io.totemic.replicated.Place;
+import io.totemic.systemtests.harness.Build;
 import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
@@ -19,11 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The {@link MailClient}s of a scenario, which outlive the nodes that serve them. */
+/** The {@link MailClient}s of a scenario and their twins in Python, which outlive the nodes that serve them. */
 final class MailClients implements AutoCloseable {
     /** Keeps the logs of clients apart from those of the nodes. */
     private static final int FIRST_NUMBER = 11;
 
+    private static final String PYTHON_CLIENT = "mail_client.py";
     private static final int CALLS_OF_A_STEP = 10;
     private static final int LOOPS_OF_A_CLIENT = 3;
 
@@ -38,10 +40,17 @@ final class MailClients implements AutoCloseable {
         Files.move(Files.writeString(token, UUID.randomUUID().toString()), directory.resolve(MailClient.TOKEN_FILE));
     }
 
-    void start(final String classPath, final List<String> servers) {
-        final String[] words = Stream.concat(Stream.of("-cp", classPath, MailClient.class.getName()), servers.stream())
-                .toArray(String[]::new);
-        processes.add(new NodeProcess(FIRST_NUMBER + processes.size(), Commands.java(words), directory));
+    /** Starts the Java client and the Python client of the current build, and of the one in {@code otherHome}. */
+    void start(final Path otherHome, final List<String> servers) {
+        final List<String> java = Commands.java(Stream.concat(Stream.of(MailClient.class.getName()), servers.stream())
+                .toArray(String[]::new));
+        for (final List<String> command : List.of(
+                Commands.withClassesOf(otherHome, java),
+                java,
+                Commands.python(otherHome, PYTHON_CLIENT, servers),
+                Commands.python(Build.currentHome(), PYTHON_CLIENT, servers))) {
+            processes.add(new NodeProcess(FIRST_NUMBER + processes.size(), command, directory));
+        }
     }
 
     /** Waits until each client has used each service again. */

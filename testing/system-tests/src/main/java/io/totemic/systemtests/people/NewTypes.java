@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** What the new release of an {@link Application} adds. The jars of earlier releases cannot load this class. */
+/** What the new release of an {@link Application} adds. */
 final class NewTypes {
 
     private final Totemic totemic;

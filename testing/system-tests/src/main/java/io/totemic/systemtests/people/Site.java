@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -144,20 +145,18 @@ final class Site extends Cluster {
     }
 
     void startApplications(final int... nodes) {
-        Arrays.stream(nodes).forEach(node -> startApplication(node, System.getProperty("java.class.path")));
+        Arrays.stream(nodes).forEach(node -> startApplication(node, UnaryOperator.identity()));
     }
 
-    void startApplication(final int node, final String classPath) {
-        // Of two class paths, the later one counts.
+    /** {@code build} changes the command, so that it starts the application of another build. */
+    void startApplication(final int node, final UnaryOperator<List<String>> build) {
         start(
                 node,
                 hosts.on(
                         node,
-                        Commands.java(
-                                "-cp",
-                                classPath,
+                        build.apply(Commands.java(
                                 Application.class.getName(),
-                                fileOf(node, ".hocon").toString())));
+                                fileOf(node, ".hocon").toString()))));
     }
 
     /** Starts a main class, whose first argument is the file with the HOCON of this node. */

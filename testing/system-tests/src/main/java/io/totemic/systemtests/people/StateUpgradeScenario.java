@@ -7,6 +7,7 @@ package io.totemic.systemtests.people;
 import io.totemic.protocol.ClusterId;
 import io.totemic.replicated.Place;
 import io.totemic.systemtests.harness.Build;
+import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.Hosts;
 import io.totemic.systemtests.harness.Namespaces;
 import io.totemic.systemtests.harness.NodeProcess;
@@ -14,7 +15,6 @@ import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.outages.ContestedLock;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,10 +32,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Three applications of another build write to a durable map and take turns at a lock, and are upgraded one by one. */
+/**
+ * Three applications of the previous release write to a durable map and take turns at a lock. They are upgraded one by
+ * one, and then taken back.
+ */
 @Command(
         name = "upgrade-state",
-        description = "Upgrades applications with a durable map and locks node by node, under load.")
+        description = "Upgrades applications with a durable map and locks node by node under load, and goes back.")
 public final class StateUpgradeScenario extends Scenario {
     private static final List<Integer> NODES = List.of(1, 2, 3);
     private static final long END_LIMIT_S = 60;
@@ -44,7 +48,7 @@ public final class StateUpgradeScenario extends Scenario {
     @Mixin
     private RingOptions options;
 
-    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "The other build.")
+    @Option(names = "--from", required = true, paramLabel = "COMMIT", description = "The previous release.")
     private String commit;
 
     @Option(
@@ -57,21 +61,15 @@ public final class StateUpgradeScenario extends Scenario {
             description = "In each step, cut off the holder of a lock: one of each build. Needs root and ip.")
     private boolean hasCuts;
 
-    @Option(
-            names = "--silence",
-            paramLabel = "MS",
-            description = "Set totemic.silence, which the other build must know.")
+    @Option(names = "--silence", paramLabel = "MS", description = "Set totemic.silence.")
     private int silenceMs;
 
-    @Option(
-            names = "--two-links",
-            description =
-                    "Join the nodes by two links, which the other build must know. With --cuts, cut each in turn.")
+    @Option(names = "--two-links", description = "Join the nodes by two links. With --cuts, cut each in turn.")
     private boolean hasTwoLinks;
 
     @Option(
             names = "--clients",
-            description = "Add a client of each build, with a queue and a topic. The other build must have them.")
+            description = "Add a Java and a Python client of each build, with a queue and a topic.")
     private boolean hasClients;
 
     private MailClients clients;
@@ -96,14 +94,8 @@ public final class StateUpgradeScenario extends Scenario {
                     builds == null
                             ? site.directory()
                             : Files.createDirectories(builds).toAbsolutePath());
-            final String current = System.getProperty("java.class.path");
-            final String other = home.resolve("daemon/target/totemic.jar")
-                    + File.pathSeparator
-                    + Path.of(Application.class
-                            .getProtectionDomain()
-                            .getCodeSource()
-                            .getLocation()
-                            .toURI());
+            final UnaryOperator<List<String>> current = UnaryOperator.identity();
+            final UnaryOperator<List<String>> other = command -> Commands.withClassesOf(home, command);
             if (silenceMs > 0) {
                 site.setSilence(silenceMs);
             }
@@ -118,11 +110,10 @@ public final class StateUpgradeScenario extends Scenario {
                 final List<String> servers = NODES.stream()
                         .map(node -> "http://127.0.0.1:" + options.httpPort(node))
                         .toList();
-                clients.start(other, servers);
-                clients.start(current, servers);
+                clients.start(home, servers);
             }
             awaitWork(site);
-            // As long as the others have the other build, a node can go back.
+            // A node goes back in the middle of an upgrade, and all do so after it.
             replace(site, 1, current);
             replace(site, 1, other);
             checkLinks(hosts, site);
@@ -137,8 +128,17 @@ public final class StateUpgradeScenario extends Scenario {
             site.expect(site.call(1, "JOB first"), "queued");
             site.await(site.call(2, "NEW"), "heard [first]");
             claimOneIdentity(site);
-            site.killAll();
-            site.startApplications(1, 2, 3);
+            restartAll(site, current);
+            for (final int node : NODES) {
+                load(site, node);
+            }
+            awaitWork(site);
+            for (final int node : NODES) {
+                replace(site, node, other);
+                site.await(site.call(node, "NEW"), "heard [first]");
+            }
+            claimOneIdentity(site);
+            restartAll(site, other);
             if (hasClients) {
                 for (final int node : NODES) {
                     serve(site, node);
@@ -228,16 +228,19 @@ public final class StateUpgradeScenario extends Scenario {
         }
     }
 
-    private void replace(final Site site, final int node, final String classPath) throws InterruptedException {
+    private void replace(final Site site, final int node, final UnaryOperator<List<String>> build)
+            throws InterruptedException {
         site.stop(node, END_LIMIT_S);
-        start(site, node, classPath);
-    }
-
-    private void start(final Site site, final int node, final String classPath) throws InterruptedException {
-        site.startApplication(node, classPath);
+        site.startApplication(node, build);
         load(site, node);
         awaitWork(site);
         report().claim(!site.log(node).ask().contains("damaged"), "node %d has found its files whole, and works", node);
+    }
+
+    private static void restartAll(final Site site, final UnaryOperator<List<String>> build)
+            throws InterruptedException {
+        site.killAll();
+        NODES.forEach(node -> site.startApplication(node, build));
     }
 
     private void load(final Site site, final int node) throws InterruptedException {

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Three hosts, each with a {@link RoleApplication} or the daemon of an earlier build. */
+/** Three hosts, each with a {@link RoleApplication} or the daemon of the previous release. */
 final class RoleSite extends Cluster {
 
     static final List<Integer> ALL = nodes(3);
