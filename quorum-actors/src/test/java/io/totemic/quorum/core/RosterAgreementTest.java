@@ -25,6 +25,9 @@ class RosterAgreementTest {
         int changes = 0;
         for (int seed = 0; seed < HISTORIES; seed++) {
             final RosterHistory history = new RosterHistory(seed, Mistake.NONE);
+            if (seed % 2 != 0) {
+                history.withFilesTakenBack();
+            }
             assertThat(history.run(STEPS)).as("seed %s", seed).isNull();
             changes += history.changes();
         }
@@ -35,8 +38,9 @@ class RosterAgreementTest {
     @Test
     void shouldNeverLetTwoRingsBeQuorateWhileDisksHang() {
         for (int seed = 0; seed < HISTORIES / 5; seed++) {
-            final RosterHistory history =
-                    new RosterHistory(seed, Mistake.NONE).withHungDisks(Clusters.range(1, 2 + seed % 3));
+            final RosterHistory history = new RosterHistory(seed, Mistake.NONE)
+                    .withFilesTakenBack()
+                    .withHungDisks(Clusters.range(1, 2 + seed % 3));
 
             assertThat(history.run(2 * STEPS)).as("seed %s", seed).isNull();
         }
@@ -46,6 +50,7 @@ class RosterAgreementTest {
     @ParameterizedTest
     @CsvSource({"FORGETS_ROSTER, 31", "FORGETS_PROMISE, 12815", "PROMISES_TOO_EARLY, 754"})
     void shouldNoticeWhatNodesDoWrong(final Mistake mistake, final long seed) {
-        assertThat(new RosterHistory(seed, mistake).run(STEPS)).isNotNull();
+        assertThat(new RosterHistory(seed, mistake).withFilesTakenBack().run(STEPS))
+                .isNotNull();
     }
 }

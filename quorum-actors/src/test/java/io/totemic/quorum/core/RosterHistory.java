@@ -72,6 +72,9 @@ final class RosterHistory {
         }
 
         private void start() {
+            if (areFilesTakenBack) {
+                file = file.voting(disk.agreed().votes());
+            }
             tally = new RingTally(
                     file,
                     Optional.of(
@@ -178,6 +181,7 @@ final class RosterHistory {
     private final Map<RingId, Map<Integer, String>> verdicts = new HashMap<>();
     private final StringBuilder log = new StringBuilder();
     private NodeSet hung = NodeSet.EMPTY;
+    private boolean areFilesTakenBack;
     private long ringSeq;
     private int changes;
     private String violation;
@@ -194,6 +198,15 @@ final class RosterHistory {
     /** The disks of these nodes store nothing until the history settles. */
     RosterHistory withHungDisks(final NodeSet withoutDisk) {
         hung = withoutDisk;
+        return this;
+    }
+
+    /**
+     * A node starts with a file that fits the roster on its disk. Otherwise the {@link Vetoes} of edited files hide
+     * nearly every mistake of the agreement.
+     */
+    RosterHistory withFilesTakenBack() {
+        areFilesTakenBack = true;
         return this;
     }
 
@@ -237,6 +250,7 @@ final class RosterHistory {
     /** All nodes are together and have the same file: they must agree on it. */
     private void settle() {
         final VoteQuorumSettings last = nodes.get(0).file;
+        areFilesTakenBack = false;
         nodes.forEach(node -> {
             node.file = node.file.voting(last.votes());
             if (!node.isUp()) {

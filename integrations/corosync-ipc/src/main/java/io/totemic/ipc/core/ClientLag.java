@@ -18,7 +18,7 @@ public final class ClientLag {
     /** The client may send until this much waits: some read only after they have sent. */
     private static final long OWN_SENDS_BYTES = 24L * 1024 * 1024;
 
-    /** The pause has not helped, because a sender is behind itself or on a node of an earlier build. */
+    /** The pause has not helped, because a sender is behind itself. */
     private static final long RING_BYTES = 32L * 1024 * 1024;
 
     /** How much room the budget has for events. */
