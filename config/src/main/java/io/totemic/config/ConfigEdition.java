@@ -25,9 +25,6 @@ import java.util.function.Consumer;
 @InternalApi
 public record ConfigEdition(String file, String text, ClusterConfig config) {
 
-    /** Begins the lines of {@link #sharedText()} that builds without redundant links do not have. */
-    public static final String SHARED_LINKS = "link.";
-
     private static final String LOGGING = "logging";
     private static final String PORT = "totem.interface.mcastport";
     private static final String GROUP = "totem.interface.mcastaddr";

@@ -61,7 +61,7 @@ final class SharedSettings {
     }
 
     private void addLink(final LinkConfig link, final NodeListConfig nodes) {
-        final String key = ConfigEdition.SHARED_LINKS + link.number();
+        final String key = "link." + link.number();
         add(key + ".mcastport", link.port());
         nodes.nodes().stream()
                 .filter(node -> node.link() != link.number())

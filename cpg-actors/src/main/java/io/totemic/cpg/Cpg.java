@@ -58,23 +58,13 @@ public final class Cpg {
             CompletableFuture<GroupMember> joined)
             implements Command {
 
-        /** For a member in this JVM. */
-        public Join(
-                final String group,
-                final MemberListener listener,
-                final ActorRef<?> owner,
-                final long windowBytes,
-                final CompletableFuture<GroupMember> joined) {
-            this(group, listener, owner, windowBytes, 0, joined);
-        }
-
         /** For an actor, which receives each event as a message. */
         public static Join of(
                 final String group,
                 final ActorRef<MemberEvent> listener,
                 final long windowBytes,
                 final CompletableFuture<GroupMember> joined) {
-            return new Join(group, new ActorListener(listener), listener, windowBytes, joined);
+            return new Join(group, new ActorListener(listener), listener, windowBytes, 0, joined);
         }
     }
 

@@ -19,6 +19,8 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.TieBreaker;
 import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.VoteChange;
+import io.totemic.quorum.core.LostRoster;
+import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.TallyModes;
@@ -38,14 +40,22 @@ final class PlayedQuorum implements Quorum {
     private static final NodeId SELF = NodeId.of(1);
     private static final NodeSet NODES = NodeSet.of(SELF, NodeId.of(2), NodeId.of(3), NodeId.of(4));
 
-    private final RingTally tally = new RingTally(settings(SELF), Optional.empty());
+    private final RingTally tally =
+            new RingTally(settings(SELF), new NodeMemory(Optional.empty(), false, LostRoster.UNKNOWN, 0, () -> false));
     private final LeaseTerm lease = new LeaseTerm(() -> 0);
 
     PlayedQuorum() {
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         for (final NodeId node : NODES) {
             contributions.put(
-                    node, contribution(node.equals(SELF) ? tally : new RingTally(settings(node), Optional.empty())));
+                    node,
+                    contribution(
+                            node.equals(SELF)
+                                    ? tally
+                                    : new RingTally(
+                                            settings(node),
+                                            new NodeMemory(
+                                                    Optional.empty(), false, LostRoster.UNKNOWN, 0, () -> false))));
         }
         tally.onSynchronised(contributions, new Effects<>());
         lease.publish(new LeaseValue(LeaseValue.NONE.basis(), true, 250_000_000));

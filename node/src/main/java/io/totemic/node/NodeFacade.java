@@ -151,6 +151,7 @@ public final class NodeFacade implements TotemicNode {
                             new SerialListener(group, listener, executor, onFailure),
                             null,
                             windowBytes,
+                            0,
                             joined));
         });
     }

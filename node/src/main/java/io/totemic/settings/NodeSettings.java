@@ -12,7 +12,6 @@ import io.totemic.config.NodeConfig;
 import io.totemic.config.QuorumConfig;
 import io.totemic.config.TotemConfig;
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Release;
@@ -174,7 +173,8 @@ public record NodeSettings(
                                 totem.failRecvConst(),
                                 totem.seqnoUnchangedConst(),
                                 totem.cancelTokenHoldOnRetransmit()),
-                        0),
+                        0,
+                        false),
                 quorumSettings(config, self),
                 CpgSettings.DEFAULT,
                 config.quorum().isFenced(),
@@ -367,7 +367,6 @@ public record NodeSettings(
                 membership.consensusNs() + totem.timers().holdNs(),
                 totem.timers().holdNs(),
                 silenceNs,
-                membership.capabilities().has(Capability.PULSES),
                 clientLeaseNs);
     }
 

@@ -31,7 +31,7 @@ public record LeaseValue(Basis basis, boolean isInForce, long untilNs) {
      * @param synchronised the latest ring to which all members have contributed
      * @param primary the latest primary ring
      * @param notBeforeNs when the leases of earlier rings have ended
-     * @param takeover empty unless all members of the primary ring make promises
+     * @param takeover empty until there is a primary ring
      * @param rule which rings are primary
      * @param silenceNs the silence after which the ring excludes a node; 0 if it does not watch for silence
      */
@@ -49,9 +49,9 @@ public record LeaseValue(Basis basis, boolean isInForce, long untilNs) {
         return isInForce && nowNs < untilNs && nowNs >= basis.notBeforeNs;
     }
 
-    /** Whether this is the latest ring of the node, and the lease on it consists of promises. */
+    /** Whether this is the latest ring of the node, and has been primary. */
     boolean isPromisedOn(final RingId ring) {
-        return basis.takeover.isPresent() && ring.equals(basis.primary) && ring.equals(basis.installed);
+        return ring.equals(basis.primary) && ring.equals(basis.installed);
     }
 
     /** For how long no other part can be primary without this node, even if its ring has ended; in ns. */

@@ -97,12 +97,7 @@ public final class VoteQuorum {
      * @param refusal why the command was rejected; empty if it was executed
      * @param cause the same for programs
      */
-    public record DeviceAnswer(String refusal, Optional<DeviceRefusal> cause) {
-
-        public DeviceAnswer(final String refusal) {
-            this(refusal, Optional.empty());
-        }
-    }
+    public record DeviceAnswer(String refusal, Optional<DeviceRefusal> cause) {}
 
     /** Gives the device another name. */
     @InternalApi

@@ -273,7 +273,7 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(effect -> effect.applyTo(this));
         if (core.isDeviceInForce()) {
-            deviceCallers.forEach(caller -> caller.tell(new VoteQuorum.DeviceAnswer("")));
+            deviceCallers.forEach(caller -> caller.tell(new VoteQuorum.DeviceAnswer("", Optional.empty())));
             deviceCallers.clear();
         }
         alarm.set(Math.min(lease.advance(barrier), core.deadlineNs()));

@@ -23,6 +23,8 @@ import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TransitionalConfiguration;
 import io.totemic.protocol.VerdictChanged;
 import io.totemic.protocol.VoteChange;
+import io.totemic.quorum.core.LostRoster;
+import io.totemic.quorum.core.NodeMemory;
 import io.totemic.quorum.core.QuorumEffect;
 import io.totemic.quorum.core.RingTally;
 import io.totemic.quorum.core.RosterRecord;
@@ -85,7 +87,7 @@ class VoteQuorumActorTest {
             ExpectedVotesStore.NONE,
             RosterStore.NONE,
             new LeaseEnvironment(
-                    new LeaseSettings(SELF, 10, 12, 12, 2, 0, true, 0),
+                    new LeaseSettings(SELF, 10, 12, 12, 2, 0, 0),
                     lease,
                     new StoredPromise(),
                     0,
@@ -333,7 +335,10 @@ class VoteQuorumActorTest {
         final TreeMap<NodeId, byte[]> contributions = new TreeMap<>();
         for (final NodeId node : BOTH) {
             final Effects<QuorumEffect> effects = new Effects<>();
-            new RingTally(settings(node, TallyModes.PLAIN), Optional.empty()).onConfiguration(REGULAR, 0, effects);
+            new RingTally(
+                            settings(node, TallyModes.PLAIN),
+                            new NodeMemory(Optional.empty(), false, LostRoster.UNKNOWN, 0, () -> false))
+                    .onConfiguration(REGULAR, 0, effects);
             final byte[] votes = ((QuorumEffect.Contribute) effects.asList().get(0)).contribution();
             contributions.put(node, new Terms(0, 10, 22, 0, 0, 0, 0, 0, Seniority.NONE).before(votes));
         }

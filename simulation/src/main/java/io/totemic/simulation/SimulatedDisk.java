@@ -8,6 +8,7 @@ import io.totemic.membership.RingIdStore;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.ExpectedVotesStore;
 import io.totemic.quorum.RosterStore;
+import io.totemic.quorum.core.Identity;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.lease.PromiseStore;
@@ -95,7 +96,7 @@ final class SimulatedDisk {
     /** The node was part of a cluster that has agreed on this roster, unless it was part of another one. */
     void putFirst(final Roster roster) {
         if (storedRoster == null) {
-            storedRoster = new RosterRecord(1, roster, Optional.empty());
+            storedRoster = new RosterRecord(1, roster, Optional.empty(), Identity.NONE);
         }
     }
 

@@ -87,7 +87,7 @@ final class SimulatedFile {
 
     private static Reading readyFor(final SimulatedNode incarnation, final VoteQuorumSettings settings) {
         return new Reading.Ready(
-                () -> incarnation.change(settings), settings.roster().toString(), true);
+                () -> incarnation.change(settings), settings.roster().toString());
     }
 
     /** The file as one incarnation reads it. */

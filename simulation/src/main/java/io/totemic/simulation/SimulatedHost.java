@@ -176,8 +176,7 @@ public final class SimulatedHost {
                                     () -> NodeServices.of(reader).reconfigure(read),
                                     NodeSettings.quorumSettings(read, node)
                                             .roster()
-                                            .toString(),
-                                    true)
+                                            .toString())
                             : new Reading.Refused(rule.get()));
         };
     }

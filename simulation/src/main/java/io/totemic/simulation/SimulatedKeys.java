@@ -100,7 +100,7 @@ final class SimulatedKeys {
             ready.apply().run();
             offer(incarnation, true);
         };
-        return new Reading.Ready(apply, ready.shared() + "\n" + files.get(0), ready.isSharedChanged(), true);
+        return new Reading.Ready(apply, ready.shared() + "\n" + files.get(0));
     }
 
     /** Id of the key that the node seals with. */

@@ -64,7 +64,8 @@ class TotemActorsTest {
             new TokenTimers(1_000_000_000, 0, 200_000_000, 0, 100_000_000, 200_000_000),
             new FlowLimits(50, 17, 0, 1_000, 100_000),
             new LossLimits(5, 2_500, 30, false),
-            0);
+            0,
+            false);
 
     private final TestInbox<MembershipActor.Command> membership = TestInbox.create();
     private final TestInbox<HolderCommand> holder = TestInbox.create();
@@ -298,7 +299,7 @@ class TotemActorsTest {
     }
 
     private static HolderCommand.TokenArrived arrived(final int tokenSeq) {
-        return new HolderCommand.TokenArrived(new TokenArrival(token(tokenSeq), new int[0], 0, 0, 0));
+        return new HolderCommand.TokenArrived(new TokenArrival(token(tokenSeq), new int[0], 0, 0, 0, false));
     }
 
     private static RegularMessage frame(final int seq) {

@@ -263,8 +263,7 @@ final class ReloadableFile implements ConfigurationFile {
                     protection.isOn() && !isEncrypted ? encryption.offer(protection, false) : Optional.empty();
             final Next read = new Next(next, WrittenKeys.read(file), isClusterChanged, firstKey.isPresent(), logging);
             final String keyName = firstKey.isPresent() ? firstKey.get() : keys.load(protection);
-            return new Reading.Ready(
-                    () -> apply(read), next.sharedText(keyName), isClusterChanged, firstKey.isPresent());
+            return new Reading.Ready(() -> apply(read), next.sharedText(keyName));
         } catch (final ConfigException refused) {
             return new Reading.Refused(refused.getMessage());
         } catch (final StartFailure notPossible) {

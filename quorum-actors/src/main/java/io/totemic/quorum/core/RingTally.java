@@ -67,14 +67,7 @@ public final class RingTally {
     /**
      * Creates the service before the first configuration: no votes have been counted, and the decision is pending
      * unless there is no quorum provider.
-     *
-     * @param record what the node had stored of the cluster's roster
      */
-    public RingTally(final VoteQuorumSettings configured, final Optional<RosterRecord> record) {
-        this(configured, new NodeMemory(record, false, LostRoster.UNKNOWN, 0, () -> false));
-    }
-
-    /** The same for a node with this memory. */
     public RingTally(final VoteQuorumSettings configured, final NodeMemory memory) {
         settings = memory.record().map(known -> configured.with(known.agreed())).orElse(configured);
         self = settings.self();

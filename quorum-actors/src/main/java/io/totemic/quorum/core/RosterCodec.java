@@ -133,13 +133,13 @@ final class RosterCodec {
             return null;
         }
         if (!hasPledge) {
-            return new RosterRecord(number, agreed, Optional.empty());
+            return new RosterRecord(number, agreed, Optional.empty(), Identity.NONE);
         }
         final long ringSeq = bytes.getLong();
         final Roster next = rosters.get(bytes);
         return next == null
                 ? null
-                : new RosterRecord(number, agreed, Optional.of(new RosterRecord.Pledge(ringSeq, next)));
+                : new RosterRecord(number, agreed, Optional.of(new RosterRecord.Pledge(ringSeq, next)), Identity.NONE);
     }
 
     static void put(final ByteBuffer bytes, final QuorumMessage.Claim claim) {

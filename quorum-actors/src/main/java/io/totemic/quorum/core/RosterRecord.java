@@ -32,11 +32,6 @@ public record RosterRecord(long number, Roster agreed, Optional<Pledge> pledge, 
         }
     }
 
-    /** A record without an identity. */
-    public RosterRecord(final long number, final Roster agreed, final Optional<Pledge> pledge) {
-        this(number, agreed, pledge, Identity.NONE);
-    }
-
     /** This record with another identity. */
     public RosterRecord of(final Identity other) {
         return new RosterRecord(number, agreed, pledge, other);
@@ -54,7 +49,7 @@ public record RosterRecord(long number, Roster agreed, Optional<Pledge> pledge, 
 
     /** For a node that has never been in a quorate ring. */
     public static RosterRecord first(final Roster roster) {
-        return new RosterRecord(0, roster, Optional.empty());
+        return new RosterRecord(0, roster, Optional.empty(), Identity.NONE);
     }
 
     /** Whether the other record has the same agreed roster. */

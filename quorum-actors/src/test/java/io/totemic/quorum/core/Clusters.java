@@ -76,4 +76,9 @@ final class Clusters {
         }
         return NodeSet.copyOf(nodes);
     }
+
+    /** The memory of a node that has stored this, and has no replicated data. */
+    static NodeMemory remembering(final Optional<RosterRecord> record) {
+        return new NodeMemory(record, false, LostRoster.UNKNOWN, 0, () -> false);
+    }
 }

@@ -42,7 +42,7 @@ final class IdealCluster {
         private Node(final IdealCluster cluster, final VoteQuorumSettings settings) {
             this.cluster = cluster;
             id = settings.self();
-            tally = new RingTally(settings, Optional.ofNullable(cluster.rosters.get(id)));
+            tally = new RingTally(settings, Clusters.remembering(Optional.ofNullable(cluster.rosters.get(id))));
             tally.limitStorage(STORAGE_PATIENCE_NS);
         }
 

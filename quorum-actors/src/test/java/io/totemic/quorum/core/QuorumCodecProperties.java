@@ -44,9 +44,9 @@ class QuorumCodecProperties {
                 votes.map(own -> new QuorumMessage.RosterWanted(roster(own))),
                 any.map(ring -> new QuorumMessage.RosterPledged(ring, 7)),
                 any.map(ring -> new QuorumMessage.PledgesOverdue(ring, 7)),
-                votes.map(own -> new RosterRecord(own, roster(own), Optional.empty())),
-                votes.map(own ->
-                        new RosterRecord(3, roster(7), Optional.of(new RosterRecord.Pledge(1L << 40, roster(own))))),
+                votes.map(own -> new RosterRecord(own, roster(own), Optional.empty(), Identity.NONE)),
+                votes.map(own -> new RosterRecord(
+                        3, roster(7), Optional.of(new RosterRecord.Pledge(1L << 40, roster(own))), Identity.NONE)),
                 votes.map(QuorumCodecProperties::state));
     }
 

@@ -167,7 +167,7 @@ class ReloadTest {
 
     @Test
     void shouldRefuseAnotherProvider() {
-        final RingTally tally = new RingTally(settings(1, TallyModes.PLAIN, 1), Optional.empty());
+        final RingTally tally = new RingTally(settings(1, TallyModes.PLAIN, 1), Clusters.remembering(Optional.empty()));
         final VoteQuorumSettings without = new VoteQuorumSettings(
                 node(1),
                 false,

@@ -64,7 +64,7 @@ final class RosterHistory {
         private Node(final NodeId id, final VoteQuorumSettings file) {
             this.id = id;
             this.file = file;
-            disk = new RosterRecord(1, file.roster(), Optional.empty());
+            disk = new RosterRecord(1, file.roster(), Optional.empty(), Identity.NONE);
         }
 
         private boolean isUp() {
@@ -77,12 +77,12 @@ final class RosterHistory {
             }
             tally = new RingTally(
                     file,
-                    Optional.of(
+                    Clusters.remembering(Optional.of(
                             switch (mistake) {
                                 case FORGETS_ROSTER -> RosterRecord.first(file.roster());
                                 case FORGETS_PROMISE -> disk.settled();
                                 default -> disk;
-                            }));
+                            })));
             tally.limitStorage(0);
             ring = null;
             isSynchronised = false;

@@ -49,16 +49,6 @@ public record TokenArrival(
         int released,
         boolean hasNewPieces) {
 
-    /** An arrival at a node that has received no piece since the last one. */
-    public TokenArrival(
-            final OrfToken token,
-            final int[] requestsOnArrival,
-            final int retransmitted,
-            final int trackerAru,
-            final int released) {
-        this(token, requestsOnArrival, retransmitted, trackerAru, released, false);
-    }
-
     /** The result of the tracker's half. */
     record Outcome(TokenArrival arrival, Retransmission served, int requested) {}
 

@@ -299,7 +299,8 @@ final class TokenVisit {
     }
 
     private TokenArrival kept(final OrfToken next, final int myAru) {
-        return new TokenArrival(next, arrival.requestsOnArrival(), arrival.retransmitted(), myAru, arrival.released());
+        return new TokenArrival(
+                next, arrival.requestsOnArrival(), arrival.retransmitted(), myAru, arrival.released(), false);
     }
 
     private void pass(final OrfToken next) {

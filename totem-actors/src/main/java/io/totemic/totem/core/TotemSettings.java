@@ -29,16 +29,6 @@ public record TotemSettings(
     /** The token is held no sooner than this after the last message. */
     public static final long IDLE_TIME_NS = 10_000_000L;
 
-    /** For rings that end before their seqs run out. */
-    public TotemSettings(
-            final NodeId self,
-            final TokenTimers timers,
-            final FlowLimits flow,
-            final LossLimits loss,
-            final int initialSeq) {
-        this(self, timers, flow, loss, initialSeq, false);
-    }
-
     /** Whether a ring with this highest seq has used half of its seqs. The other half is ample time to replace it. */
     boolean isUsedUp(final int seq) {
         final long available = (1L << Integer.SIZE) - Integer.toUnsignedLong(initialSeq);

@@ -21,7 +21,8 @@ class ChangedSettingsTest {
                 new TokenTimers(tokenMs * MS, tokenMs * MS * 3 / 4, tokenMs * MS / 4, 0, tokenMs * MS / 5, 200 * MS),
                 new FlowLimits(windowSize, maxMessages, 0, MAX_PAYLOAD, VISIT_BYTES),
                 new LossLimits(Totems.MISS_COUNT, Totems.FAIL_RECV, 0, false),
-                0);
+                0,
+                false);
     }
 
     @Test

@@ -118,7 +118,7 @@ final class HolderDriver {
     }
 
     private List<String> visit(final OrfToken token, final int trackerAru) {
-        return visit(new TokenArrival(token, token.retransmitRequests(), 0, trackerAru, 0));
+        return visit(new TokenArrival(token, token.retransmitRequests(), 0, trackerAru, 0, false));
     }
 
     List<String> visit(final TokenArrival arrival) {

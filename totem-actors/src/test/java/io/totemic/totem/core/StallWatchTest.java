@@ -52,7 +52,7 @@ class StallWatchTest {
                     .aru(parts[2], 0)
                     .build();
             watch.onToken(
-                    new TokenArrival(arrived, new int[0], 0, parts[3], 0),
+                    new TokenArrival(arrived, new int[0], 0, parts[3], 0, false),
                     REPAIR_VISITS,
                     ((long) parts[0] + parts[4]) * MS,
                     parts[0] * MS);
@@ -69,7 +69,7 @@ class StallWatchTest {
         watch.onRing(RING, 0);
         watch.onToken(
                 new TokenArrival(
-                        OrfToken.draft(NodeId.of(2), RING).seq(1).aru(1, 0).build(), new int[0], 0, 1, 0),
+                        OrfToken.draft(NodeId.of(2), RING).seq(1).aru(1, 0).build(), new int[0], 0, 1, 0, false),
                 0,
                 MS,
                 MS);
@@ -109,7 +109,7 @@ class StallWatchTest {
         final OrfToken token =
                 OrfToken.draft(NodeId.of(2), RING).seq(5).aru(aru, 0).build();
         final long repairVisits = new LossLimits(5, 2500, 30, false).repairVisits();
-        watch.onToken(new TokenArrival(token, new int[0], 0, aru, 0), repairVisits, nowNs, nowNs);
+        watch.onToken(new TokenArrival(token, new int[0], 0, aru, 0, false), repairVisits, nowNs, nowNs);
         return watch.poll(nowNs);
     }
 

@@ -210,7 +210,7 @@ class TokenVisitTest {
         two.submitFrames(20);
         final OrfToken token = two.token(30).build();
 
-        two.visit(new TokenArrival(token, new int[0], 15, 30, 0));
+        two.visit(new TokenArrival(token, new int[0], 15, 30, 0, false));
 
         assertThat(two.sent().seq()).isEqualTo(32);
         assertThat(two.sent().fccMessages()).isEqualTo(17);
@@ -249,7 +249,7 @@ class TokenVisitTest {
         two.submitFrames(3);
         final OrfToken token = two.token(-2).build();
 
-        final List<String> steps = two.visit(new TokenArrival(token, new int[0], 0, -2, -20));
+        final List<String> steps = two.visit(new TokenArrival(token, new int[0], 0, -2, -20, false));
 
         assertThat(steps).startsWith("multicast 4294967295 0 1");
         assertThat(two.sentAru()).isEqualTo("1@0");
@@ -260,7 +260,7 @@ class TokenVisitTest {
         final HolderDriver two = HolderDriver.installed(2);
         final OrfToken token = two.token(30).retransmitRequests(7).build();
 
-        assertThat(two.visit(new TokenArrival(token, new int[] {5, 7}, 1, 30, 0)))
+        assertThat(two.visit(new TokenArrival(token, new int[] {5, 7}, 1, 30, 0, false)))
                 .containsExactly("retransmit list [5, 7]", "token to 3");
     }
 

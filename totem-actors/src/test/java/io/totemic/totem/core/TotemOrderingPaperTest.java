@@ -113,7 +113,7 @@ class TotemOrderingPaperTest {
     void shouldLowerTokenAruAcrossTheWrap() {
         final HolderDriver two = HolderDriver.installed(2);
 
-        two.visit(new TokenArrival(two.token(3).aru(3, 0).build(), new int[0], 0, -2, -9));
+        two.visit(new TokenArrival(two.token(3).aru(3, 0).build(), new int[0], 0, -2, -9, false));
         assertThat(two.sentAru()).isEqualTo("-2@2");
     }
 

@@ -95,7 +95,8 @@ final class Totems {
                 new TokenTimers(TOKEN_NS, WARNING_NS, RETRANSMIT_NS, heartbeatNs, HOLD_NS, MERGE_NS),
                 new FlowLimits(WINDOW, MAX_MESSAGES, acceleratedWindow, maxPayloadBytes, maxVisitBytes),
                 new LossLimits(MISS_COUNT, FAIL_RECV, SEQNO_UNCHANGED, isHoldCancelledOnRetransmit),
-                initialSeq);
+                initialSeq,
+                false);
     }
 
     /** The plan of a first ring. */

@@ -34,10 +34,10 @@ final class VisitBytesTest {
         final HolderDriver two = HolderDriver.installed(Totems.withVisitBytes(2, 5 * longestFrame));
         two.submitFrames(10);
 
-        two.visit(new TokenArrival(two.token(10).build(), new int[0], 2, 10, 0));
+        two.visit(new TokenArrival(two.token(10).build(), new int[0], 2, 10, 0, false));
         assertThat(two.sent().seq()).isEqualTo(13);
         assertThat(two.sent().fccMessages()).isEqualTo(5);
-        two.visit(new TokenArrival(two.token(13).build(), new int[0], 5, 13, 0));
+        two.visit(new TokenArrival(two.token(13).build(), new int[0], 5, 13, 0, false));
         assertThat(two.sent().seq()).isEqualTo(13);
         two.visit(two.token(13));
         assertThat(two.sent().seq()).isEqualTo(18);

@@ -64,7 +64,7 @@ class ReloadActorTest {
     private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(ReloadActor.create(
             SELF,
             NodeSet.of(SELF, NodeId.of(2)),
-            () -> CompletableFuture.completedFuture(new Reading.Ready(() -> applied.add("file"), "", false)),
+            () -> CompletableFuture.completedFuture(new Reading.Ready(() -> applied.add("file"), "")),
             time,
             RingProbe.NONE));
 

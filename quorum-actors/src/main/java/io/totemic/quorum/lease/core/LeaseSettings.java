@@ -13,18 +13,10 @@ import io.totemic.protocol.NodeId;
  * @param marginNs how long holders of locks may need to stop after the token timeout
  * @param holdNs how long an idle ring holds the token; part of the margin
  * @param silenceNs {@code totemic.silence}; 0 if it is off
- * @param makesPromises false for a node that plays a build without them
  * @param clientLeaseNs {@code totemic.client_lease}; 0 if the node is no keeper
  */
 public record LeaseSettings(
-        NodeId self,
-        long tokenNs,
-        long consensusNs,
-        long marginNs,
-        long holdNs,
-        long silenceNs,
-        boolean makesPromises,
-        long clientLeaseNs) {
+        NodeId self, long tokenNs, long consensusNs, long marginNs, long holdNs, long silenceNs, long clientLeaseNs) {
 
     /** The margin on a ring that watches for silence. */
     public static final long SILENCE_MARGIN_NS = 1_000_000_000L;

@@ -132,7 +132,7 @@ class LeaseTest {
     }
 
     private static LeaseSettings settings(final long consensusMs, final long silenceMs) {
-        return new LeaseSettings(SELF, 1000 * MS, consensusMs * MS, 1400 * MS, 200 * MS, silenceMs * MS, true, 0);
+        return new LeaseSettings(SELF, 1000 * MS, consensusMs * MS, 1400 * MS, 200 * MS, silenceMs * MS, 0);
     }
 
     private void install(final NodeSet members, final long nowNs) {

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Node 1 is on a ring with nodes 2 and 3, and then on one without node 3. Times are in ms. */
 class PromisesTest {
 
-    private static final LeaseSettings OWN =
-            new LeaseSettings(NodeId.of(1), 1000 * MS, 1200 * MS, 500 * MS, 0, 0, true, 0);
+    private static final LeaseSettings OWN = new LeaseSettings(NodeId.of(1), 1000 * MS, 1200 * MS, 500 * MS, 0, 0, 0);
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """

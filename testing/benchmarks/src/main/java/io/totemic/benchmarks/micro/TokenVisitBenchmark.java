@@ -79,7 +79,8 @@ public class TokenVisitBenchmark {
                         200 * MILLISECOND_NS),
                 new FlowLimits(50, 17, 17, PAYLOAD_BYTES, 1 << 20),
                 new LossLimits(5, 2_500, 30, false),
-                0));
+                0,
+                false));
         final RecoveryPlan plan =
                 new RecoveryPlan(RING, MEMBERS, RING, NodeSet.EMPTY, NodeSet.EMPTY, false, 1, 0, Level.CURRENT);
         holder.onRecover(plan, List.of(), nowNs);
@@ -113,7 +114,7 @@ public class TokenVisitBenchmark {
                 .seq(seq)
                 .aru(seq, 0)
                 .build();
-        holder.onToken(new TokenArrival(token, token.retransmitRequests(), 0, seq, seq), nowNs, effects);
+        holder.onToken(new TokenArrival(token, token.retransmitRequests(), 0, seq, seq, false), nowNs, effects);
         for (final HolderEffect effect : effects.asList()) {
             if (effect instanceof HolderEffect.SendToken send) {
                 seq = send.token().seq();

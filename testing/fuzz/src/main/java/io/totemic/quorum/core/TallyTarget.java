@@ -53,7 +53,8 @@ public final class TallyTarget implements FuzzTarget {
                 4));
         tally.beginSync(NodeSet.of(NodeId.of(1), SENDER));
         final Roster roster = new Roster(new TreeMap<>(Map.of(SENDER, 3)), 3, TallyModes.PLAIN);
-        final RosterRecord known = new RosterRecord(1, roster, Optional.of(new RosterRecord.Pledge(8, roster)));
+        final RosterRecord known =
+                new RosterRecord(1, roster, Optional.of(new RosterRecord.Pledge(8, roster)), Identity.NONE);
         return List.of(
                 QuorumCodec.encode(List.of(tally.state(), tally.nodeInfo(), tally.deviceInfo())),
                 QuorumCodec.encode(

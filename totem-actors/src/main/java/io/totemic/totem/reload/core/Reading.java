@@ -12,16 +12,8 @@ public sealed interface Reading {
      *
      * @param apply makes the changes; called on the ring loop, must not block
      * @param shared settings that must be equal on all nodes: sorted lines
-     * @param isSharedChanged whether these settings differ from those of the running configuration
-     * @param turnsEncryptionOn whether the file asks for encryption, and the node does not encrypt yet
      */
-    record Ready(Runnable apply, String shared, boolean isSharedChanged, boolean turnsEncryptionOn) implements Reading {
-
-        /** A file that leaves encryption on or off. */
-        public Ready(final Runnable apply, final String shared, final boolean isSharedChanged) {
-            this(apply, shared, isSharedChanged, false);
-        }
-    }
+    record Ready(Runnable apply, String shared) implements Reading {}
 
     /** The node cannot change to this file. {@code reason} names the file, the line and the rule. */
     record Refused(String reason) implements Reading {}

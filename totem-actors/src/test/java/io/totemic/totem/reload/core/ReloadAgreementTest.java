@@ -70,15 +70,13 @@ class ReloadAgreementTest {
             final ReloadId reload = toRead.remove(0);
             core.onRead(
                     reload,
-                    refusal.isEmpty()
-                            ? new Reading.Ready(() -> done.add("file"), "", false)
-                            : new Reading.Refused(refusal),
+                    refusal.isEmpty() ? new Reading.Ready(() -> done.add("file"), "") : new Reading.Refused(refusal),
                     effects);
             apply();
         }
 
         private void readShared(final String shared) {
-            core.onRead(toRead.remove(0), new Reading.Ready(() -> done.add("file"), shared, true), effects);
+            core.onRead(toRead.remove(0), new Reading.Ready(() -> done.add("file"), shared), effects);
             apply();
         }
 
