@@ -56,7 +56,7 @@ public interface Answer {
 
     record Done() implements Answer {}
 
-    /** The code is a string, because a later node may have more of them. A node of version 1 sends none. */
+    /** The code is a string, because a later node may have more of them. */
     record NotDone(Reason reason, String code, String explanation) implements Answer {
         /** A refusal that has no more to say to a program than its reason. */
         public NotDone(final Reason reason, final String explanation) {
@@ -67,11 +67,11 @@ public interface Answer {
     /**
      * A session was opened or resumed, and later calls name it by this text.
      *
-     * @param version the latest one that client and node both speak. A node of version 1 sends none
+     * @param version the latest one that client and node both speak
      * @param resumable true if the session outlives its node; otherwise null
-     * @param cluster the identity of the cluster, which a restore changes; null if the node does not tell it
+     * @param cluster the identity of the cluster, which a restore changes; null while it has none
      */
-    record SessionOpened(String session, long node, long timeoutMs, Integer version, Boolean resumable, String cluster)
+    record SessionOpened(String session, long node, long timeoutMs, int version, Boolean resumable, String cluster)
             implements Answer {}
 
     /**

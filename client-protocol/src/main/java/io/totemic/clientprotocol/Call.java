@@ -56,40 +56,8 @@ import java.util.Optional;
 })
 public sealed interface Call permits Call.Named, Call.InSession, SessionCall, LockCall {
 
-    /**
-     * The version of the protocol that this build speaks. A node refuses fields that it does not know, so a new field
-     * needs the version after that of the last release, and must be null unless it is used.
-     */
+    /** The number of the latest {@link ProtocolVersion}. */
     int VERSION = 9;
-
-    /** The first version with sessions that outlive their node, and with all that belongs to them. */
-    int LASTING_VERSION = 4;
-
-    /** The first version with the contexts and declarations of jobs, and with more ways to put and to end them. */
-    int JOBS_VERSION = 5;
-
-    /** The first version whose heartbeats tell which consumers have news. */
-    int RESTING_VERSION = 7;
-
-    /** The first version that can set and show the limits of a state. */
-    int LIMITS_VERSION = 7;
-
-    /** The first version in which a consumer can limit its retries by time. */
-    int RETRY_TIME_VERSION = 8;
-
-    /** The first version in which the functions of a client get turns, and share the revisions of a write. */
-    int FUNCTIONS_VERSION = 8;
-
-    /** The first version in which a fence can have a bare name. */
-    int BARE_FENCES_VERSION = 9;
-
-    /** The first version in which a node tells whether a prefix would hide a state. */
-    int BARE_NAMES_VERSION = 9;
-
-    /** The first version that has this call with the fields that it uses. */
-    default int sinceVersion() {
-        return this instanceof Named named && named.state().name().isEmpty() ? 2 : 1;
-    }
 
     /** What the token must allow; empty if the call concerns only its session, and what that already has. */
     Optional<Access> access();

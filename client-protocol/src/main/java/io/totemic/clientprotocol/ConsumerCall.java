@@ -59,11 +59,6 @@ public sealed interface ConsumerCall extends Call.ToType {
             return new JobEnd(
                     ending, error, retryAfterSeconds, Boolean.TRUE.equals(unreadable), Boolean.TRUE.equals(whole));
         }
-
-        @Override
-        public int sinceVersion() {
-            return retryAfterSeconds == null && unreadable == null && whole == null ? 1 : JOBS_VERSION;
-        }
     }
 
     record ExtendJob(String session, long consumer, long number, int seconds) implements ConsumerCall {

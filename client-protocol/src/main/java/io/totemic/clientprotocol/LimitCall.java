@@ -11,10 +11,6 @@ import io.totemic.topic.TopicStore;
 /** A call about the limits that are stored with a map, a queue or a topic. */
 @InternalApi
 public sealed interface LimitCall extends Call.ToState {
-    @Override
-    default int sinceVersion() {
-        return LIMITS_VERSION;
-    }
 
     private static void check(final StateName state) {
         Limits.require(state != null && !state.isTable(), "state must be map/NAME, queue/NAME or topic/NAME");
@@ -34,9 +30,6 @@ public sealed interface LimitCall extends Call.ToState {
             Integer ageSeconds,
             Boolean lossless)
             implements LimitCall {
-        /** The first version in which a topic keeps the limits that are left out. */
-        private static final int KEEPING_VERSION = 9;
-
         public SetLimits {
             LimitCall.check(state);
             final StateLimits limits = StateLimits.of(bytes, events, ageSeconds, false);
@@ -58,13 +51,6 @@ public sealed interface LimitCall extends Call.ToState {
 
         public StateLimits toLimits() {
             return StateLimits.of(bytes, events, ageSeconds, Boolean.TRUE.equals(lossless));
-        }
-
-        @Override
-        public int sinceVersion() {
-            final boolean keepsSome =
-                    state.kind().equals(TopicStore.KIND) && (bytes == null || events == null || ageSeconds == null);
-            return keepsSome || lossless != null ? KEEPING_VERSION : LIMITS_VERSION;
         }
 
         @Override

@@ -27,11 +27,6 @@ public sealed interface LockCall extends Call {
             Limits.require(timeoutMs == null || timeoutMs >= 0, "timeoutMs must not be negative");
         }
 
-        @Override
-        public int sinceVersion() {
-            return "".equals(election) ? 2 : 1;
-        }
-
         public StateName table() {
             return election == null ? StateName.LOCKS : new StateName(Candidate.ELECTIONS, election);
         }
@@ -58,11 +53,6 @@ public sealed interface LockCall extends Call {
             Limits.require(value != null, "value is missing");
             Candidate.checked(value);
         }
-
-        @Override
-        public int sinceVersion() {
-            return LASTING_VERSION;
-        }
     }
 
     record GetLeader(String election) implements LockCall, Call.Named {
@@ -74,11 +64,6 @@ public sealed interface LockCall extends Call {
         @Override
         public Optional<Call.Access> access() {
             return Optional.of(new Call.Access(false, election));
-        }
-
-        @Override
-        public int sinceVersion() {
-            return LASTING_VERSION;
         }
     }
 }

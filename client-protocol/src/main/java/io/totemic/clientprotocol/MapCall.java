@@ -58,11 +58,6 @@ public sealed interface MapCall extends Call.ToState {
         public Optional<Call.Access> access() {
             return Optional.of(new Call.Access(true, map));
         }
-
-        @Override
-        public int sinceVersion() {
-            return FUNCTIONS_VERSION;
-        }
     }
 
     record Count(String map, boolean create, Long timeoutMs) implements MapCall {}
@@ -74,16 +69,8 @@ public sealed interface MapCall extends Call.ToState {
     record Scan(
             String map, boolean create, Long timeoutMs, EncodedKey prefix, String cursor, EncodedKey after, Place since)
             implements MapCall {
-        /** The first version that has {@code since}. */
-        public static final int RESUMING_VERSION = 3;
-
         public Scan {
             Limits.require(cursor == null || after != null, "a cursor needs the last key as \"after\"");
-        }
-
-        @Override
-        public int sinceVersion() {
-            return since == null ? MapCall.super.sinceVersion() : RESUMING_VERSION;
         }
     }
 
@@ -111,19 +98,6 @@ public sealed interface MapCall extends Call.ToState {
                     "an ephemeral entry needs a session");
         }
 
-        /** Without a number. */
-        public Write(
-                final String map,
-                final boolean create,
-                final Long timeoutMs,
-                final String session,
-                final List<Edit> changes,
-                final boolean returnFormer,
-                final boolean allSpellings,
-                final FenceField fence) {
-            this(map, create, timeoutMs, session, changes, returnFormer, allSpellings, fence, null, null);
-        }
-
         @Override
         public Write with(final Call.Once number) {
             return new Write(
@@ -143,17 +117,6 @@ public sealed interface MapCall extends Call.ToState {
         public int spared() {
             return Objects.requireNonNullElse(spareRevisions, 0);
         }
-
-        @Override
-        public int sinceVersion() {
-            if (fence != null && fence.bareName() != null) {
-                return BARE_FENCES_VERSION;
-            }
-            if (spareRevisions != null) {
-                return FUNCTIONS_VERSION;
-            }
-            return fence == null ? MapCall.super.sinceVersion() : 2;
-        }
     }
 
     /**
@@ -169,11 +132,11 @@ public sealed interface MapCall extends Call.ToState {
         }
 
         /** The field for a node that speaks this version; null for null. */
-        public static FenceField of(final Fence given, final int version) {
+        public static FenceField of(final Fence given, final ProtocolVersion version) {
             if (given == null) {
                 return null;
             }
-            final Fence fence = version < BARE_FENCES_VERSION ? given.asOfRelease06() : given;
+            final Fence fence = version.knowsBareNames() ? given : given.asOfRelease06();
             final String bareName =
                     fence.former() == null ? null : fence.former().text();
             return fence.isRemoval()

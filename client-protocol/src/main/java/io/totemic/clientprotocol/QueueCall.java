@@ -49,7 +49,7 @@ public sealed interface QueueCall extends Call.ToState {
             final var unused = jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
         }
 
-        /** Without a number. */
+        /** The call gets its number when it is sent. */
         public static PutJob of(
                 final String queue,
                 final boolean create,
@@ -88,11 +88,6 @@ public sealed interface QueueCall extends Call.ToState {
                     context);
         }
 
-        @Override
-        public int sinceVersion() {
-            return replace == null && context == null ? QueueCall.super.sinceVersion() : JOBS_VERSION;
-        }
-
         public NewJob toJob() {
             return jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
         }
@@ -116,12 +111,6 @@ public sealed interface QueueCall extends Call.ToState {
             Limits.require(id != null, "id is missing");
         }
 
-        /** Without a number. */
-        public CancelJob(
-                final String queue, final boolean create, final Long timeoutMs, final String session, final String id) {
-            this(queue, create, timeoutMs, session, id, null);
-        }
-
         @Override
         public CancelJob with(final Call.Once number) {
             return new CancelJob(queue, create, timeoutMs, session, id, number);
@@ -134,12 +123,6 @@ public sealed interface QueueCall extends Call.ToState {
             Limits.require(id != null, "id is missing");
         }
 
-        /** Without a number. */
-        public RetryJob(
-                final String queue, final boolean create, final Long timeoutMs, final String session, final String id) {
-            this(queue, create, timeoutMs, session, id, null);
-        }
-
         @Override
         public RetryJob with(final Call.Once number) {
             return new RetryJob(queue, create, timeoutMs, session, id, number);
@@ -147,13 +130,7 @@ public sealed interface QueueCall extends Call.ToState {
     }
 
     record CountJobs(String queue, boolean create, Long timeoutMs, String deadAfter, String repeatedAfter)
-            implements QueueCall {
-
-        @Override
-        public int sinceVersion() {
-            return repeatedAfter == null ? QueueCall.super.sinceVersion() : JOBS_VERSION;
-        }
-    }
+            implements QueueCall {}
 
     record DestroyQueue(String queue, Long timeoutMs) implements QueueCall {}
 
@@ -179,16 +156,6 @@ public sealed interface QueueCall extends Call.ToState {
 
         public ConsumerTerms toTerms() {
             return new ConsumerTerms(redelivery, repeats, true);
-        }
-
-        @Override
-        public int sinceVersion() {
-            if (redelivery.retryFor() != null) {
-                return RETRY_TIME_VERSION;
-            }
-            return repeats == null && redelivery.equals(redelivery.basic())
-                    ? QueueCall.super.sinceVersion()
-                    : JOBS_VERSION;
         }
 
         @Override

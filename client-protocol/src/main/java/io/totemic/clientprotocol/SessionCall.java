@@ -32,11 +32,6 @@ public sealed interface SessionCall extends Call {
             Optional.ofNullable(timeoutMs).map(Duration::ofMillis).ifPresent(Limits::checkedSessionTimeout);
         }
 
-        /** For a session that ends with its node. */
-        public OpenSession(final Integer version) {
-            this(version, null, null);
-        }
-
         @Override
         public Optional<Call.Access> access() {
             return Optional.empty();
@@ -45,11 +40,6 @@ public sealed interface SessionCall extends Call {
 
     /** Asks whether the node would take a session, and which of these states it does not serve. Changes nothing. */
     record CheckStates(List<StateName> states) implements SessionCall {
-
-        @Override
-        public int sinceVersion() {
-            return LASTING_VERSION;
-        }
 
         public CheckStates {
             states = Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
@@ -71,11 +61,6 @@ public sealed interface SessionCall extends Call {
             Limits.require(
                     bareName != null && state.name().endsWith(bareName),
                     "bareName must be the name of the state without its prefix");
-        }
-
-        @Override
-        public int sinceVersion() {
-            return BARE_NAMES_VERSION;
         }
 
         @Override
@@ -116,17 +101,6 @@ public sealed interface SessionCall extends Call {
         public Optional<Call.Access> access() {
             return Optional.empty();
         }
-
-        /** What a node before {@link #RETRY_TIME_VERSION} understands. */
-        public ResumeSession withoutRetryTimes() {
-            return new ResumeSession(
-                    session,
-                    epoch,
-                    name,
-                    states,
-                    locks,
-                    consumers.stream().map(KeptConsumer::withoutRetryTime).toList());
-        }
     }
 
     /** A request that has the fields of its {@link LockCall.Acquire}. With {@code held}, an earlier node has granted it. */
@@ -163,11 +137,6 @@ public sealed interface SessionCall extends Call {
         public QueueCall.Consume toCall(final String session) {
             return new QueueCall.Consume(queue, false, null, session, consumer, slots, redelivery, repeats);
         }
-
-        private KeptConsumer withoutRetryTime() {
-            final RetryPolicy untimed = redelivery == null ? null : redelivery.withRetryTime(null);
-            return new KeptConsumer(queue, consumer, slots, untimed, after, jobs, repeats);
-        }
     }
 
     record KeptJob(long number, String id, Place token) {
@@ -197,21 +166,12 @@ public sealed interface SessionCall extends Call {
         }
     }
 
+    /** Without {@code consumers}, each consumer waits for its jobs itself. */
     record Heartbeat(String session, long waitMs, List<Long> consumers) implements SessionCall, Call.OfSession {
         public Heartbeat {
             consumers = consumers == null
                     ? null
                     : Limits.checkedList(consumers, "consumers", Limits.CONSUMERS_IN_SESSION_MAX);
-        }
-
-        /** Of a client whose consumers each wait for their jobs themselves. */
-        public Heartbeat(final String session, final long waitMs) {
-            this(session, waitMs, null);
-        }
-
-        @Override
-        public int sinceVersion() {
-            return consumers == null ? 1 : RESTING_VERSION;
         }
     }
 
@@ -219,10 +179,6 @@ public sealed interface SessionCall extends Call {
     record CloseSession(String session, List<StateName> states) implements SessionCall, Call.OfSession {
         public CloseSession {
             states = states == null ? null : Limits.checkedList(states, "states", Limits.STATES_IN_SESSION_MAX);
-        }
-
-        public CloseSession(final String session) {
-            this(session, null);
         }
     }
 

@@ -56,11 +56,6 @@ public record StateName(StateKind kind, String name) {
         return kind.groupOf(name);
     }
 
-    /** How a keeper explains that there is no such state. Clients of version 1 compare this text, so it must stay. */
-    public String absence() {
-        return this + " does not exist, or was destroyed";
-    }
-
     @Override
     public String toString() {
         return equals(LOCKS) ? "the lock table" : kind.noun() + " " + name;

@@ -33,17 +33,6 @@ public sealed interface TopicCall extends Call.ToState {
             Limits.require(value != null, "value is missing");
         }
 
-        /** Without a number. */
-        public Publish(
-                final String topic,
-                final boolean create,
-                final Long timeoutMs,
-                final String session,
-                final String key,
-                final Bytes value) {
-            this(topic, create, timeoutMs, session, key, value, null);
-        }
-
         @Override
         public Publish with(final Call.Once number) {
             return new Publish(topic, create, timeoutMs, session, key, value, number);

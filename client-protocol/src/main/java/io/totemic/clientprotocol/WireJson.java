@@ -146,7 +146,7 @@ public final class WireJson {
 
     /** Lets Jackson start, which takes long. */
     public static void prepare() {
-        encodeCalls(List.of(new SessionCall.OpenSession(Call.VERSION)));
+        encodeCalls(List.of(new SessionCall.OpenSession(Call.VERSION, null, null)));
     }
 
     public static byte[] encodeCalls(final List<Call> calls) {

@@ -132,51 +132,19 @@ final class Attachment {
     }
 
     void open() {
-        // An older node refuses the fields that it does not know.
-        open(
-                loop.transport.lineTo(server),
-                List.of(
-                        lastingSession(),
-                        new SessionCall.OpenSession(Call.VERSION),
-                        new SessionCall.OpenSession(null)));
-    }
-
-    private Call lastingSession() {
-        return new SessionCall.OpenSession(
-                Call.VERSION, wish.name(), wish.timeout().toMillis());
-    }
-
-    /** Changes to a session that outlives its node, if all nodes can have one by now, and if that costs nothing. */
-    void tryLastingSession() {
-        final Session bound = session;
-        if (bound.version < Call.LASTING_VERSION || !bound.holdsNothing()) {
-            return;
-        }
-        final Transport.Line line = loop.transport.lineTo(server);
-        final var unused = new Exchange(loop, line, List.of(lastingSession()), OPENED_WITHIN, response -> {
-            if (!(answerOf(response) instanceof Answer.SessionOpened opened)) {
-                line.abandon();
-            } else if (Boolean.TRUE.equals(opened.resumable()) && bound.equals(session) && bound.holdsNothing()) {
-                leave("the client has changed to a session that outlives its node")
-                        .leave();
-                onOpening(line, response);
-            } else {
-                new Session(loop, server, line, opened, Optional::empty).leave();
-            }
-        });
-    }
-
-    private void open(final Transport.Line line, final List<Call> forms) {
         if (isClosed) {
             return;
         }
-        opening = new Exchange(loop, line, forms.subList(0, 1), OPENED_WITHIN.multipliedBy(backoff()), response -> {
-            if (forms.size() > 1 && is(response, Failure.MALFORMED)) {
-                open(line, forms.subList(1, forms.size()));
-            } else {
-                onOpening(line, response);
-            }
-        });
+        final Transport.Line line = loop.transport.lineTo(server);
+        final Call call = new SessionCall.OpenSession(
+                Call.VERSION, wish.name(), wish.timeout().toMillis());
+        // A session on an outdated node holds nothing, and runs out by itself.
+        opening = new Exchange(
+                loop,
+                line,
+                List.of(call),
+                OPENED_WITHIN.multipliedBy(backoff()),
+                response -> onOpening(line, OutdatedNodes.refuse(response)));
     }
 
     private int backoff() {
@@ -213,9 +181,7 @@ final class Attachment {
             clusters.onAnswer(opened);
             session =
                     new Session(loop, server, line, opened, () -> Optional.ofNullable(isServing ? session.line : null));
-            heartbeats = session.isLasting
-                    ? new LastingHeartbeats(loop, this, session)
-                    : new BoundHeartbeats(loop, this, session);
+            heartbeats = new Heartbeats(loop, this, session);
             lastStatus = 0;
             failedOpenings = 0;
             burdensomeOpenings = 0;
@@ -226,7 +192,7 @@ final class Attachment {
             return;
         }
         line.abandon();
-        denials = is(response, Failure.DENIED) || is(response, Failure.MALFORMED) ? denials + 1 : 0;
+        denials = is(response, Failure.DENIED) ? denials + 1 : 0;
         onRefusal(server, response);
         server = (server + 1) % servers.size();
         if (denials >= servers.size() * loop.transport.nodesOfAServerMax()) {
@@ -314,19 +280,14 @@ final class Attachment {
 
     /** Leaves the session, and waits for no answer of its node. */
     void giveUp(final String why) {
-        final Session left = session;
-        leaveInOrder(why);
-        left.giveUp(why);
-        left.limitWaitForUsers();
-    }
-
-    /** Leaves the session, whose node may still answer the calls that it has. */
-    void leaveInOrder(final String why) {
         Loop.LOG.warn("Leaving {}, and losing all locks and ephemeral entries: {}", servers.get(session.server), why);
         obstacles.putIfAbsent(session.server, servers.get(session.server) + ": " + why);
         server = (session.server + 1) % servers.size();
-        leave(why).leave();
+        final Session left = leave(why);
+        left.leave();
         open();
+        left.giveUp(why);
+        left.limitWaitForUsers();
     }
 
     /** Returns the session that the client had, which has yet to be closed. */

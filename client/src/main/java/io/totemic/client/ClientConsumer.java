@@ -6,7 +6,6 @@ package io.totemic.client;
 
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
-import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.ConsumerCall;
 import io.totemic.clientprotocol.Limits;
 import io.totemic.clientprotocol.QueueCall;
@@ -17,7 +16,6 @@ import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobClaim;
 import io.totemic.queue.data.JobEnd;
-import io.totemic.queue.data.RetryPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -201,11 +199,6 @@ final class ClientConsumer {
                             own.repeats()));
         }
 
-        /** An older node goes by the attempts, which fill the same time. */
-        private RetryPolicy policy() {
-            return session.version < Call.RETRY_TIME_VERSION ? own.policy().withRetryTime(null) : own.policy();
-        }
-
         private boolean isCurrent() {
             return equals(enrolment);
         }
@@ -244,7 +237,7 @@ final class ClientConsumer {
                             session.id,
                             number,
                             wanted,
-                            policy(),
+                            own.policy(),
                             own.repeats()),
                     answer -> {
                         calls.onExists();
@@ -264,15 +257,8 @@ final class ClientConsumer {
             take();
         }
 
-        /** Null for as long as the node allows. */
-        private Long waitMs() {
-            if (!isConnected) {
-                return 0L;
-            }
-            if (!session.letsConsumersRest()) {
-                return null;
-            }
-            return isBusy ? RESTS_AFTER.toMillis() : 0;
+        private long waitMs() {
+            return isConnected && isBusy ? RESTS_AFTER.toMillis() : 0;
         }
 
         /** The node holds the answer back until it has news. */
@@ -309,7 +295,7 @@ final class ClientConsumer {
                     : null;
             isConnected = answer != null;
             if (answer instanceof Answer.Jobs news) {
-                isResting = session.letsConsumersRest() && !isWoken && news.last() == after;
+                isResting = !isWoken && news.last() == after;
                 if (news.last() != after) {
                     onNews();
                 }
@@ -334,7 +320,7 @@ final class ClientConsumer {
         private void onNews() {
             isBusy = loop.nowNs() - newsAtNs < BUSY_WITHIN.toNanos();
             newsAtNs = loop.nowNs();
-            if (!isBusy && session.letsConsumersRest()) {
+            if (!isBusy) {
                 takeAfter(ASKS_AGAIN_AFTER);
             }
         }
@@ -390,8 +376,7 @@ final class ClientConsumer {
 
         private void settle(final long job, final JobEnd how) {
             final long epoch = session.epoch();
-            final Lane.Draft end = (now, ms) -> ConsumerCall.EndJob.of(
-                    session.id, number, job, session.version < Call.JOBS_VERSION ? how.basic() : how);
+            final Lane.Draft end = (now, ms) -> ConsumerCall.EndJob.of(session.id, number, job, how);
             call(end, answer -> {
                 claims.remove(job);
                 final CompletableFuture<Boolean> verdict = verdicts.remove(job);

@@ -11,6 +11,7 @@ import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Edit;
 import io.totemic.clientprotocol.MapCall;
+import io.totemic.clientprotocol.ProtocolVersion;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.Changes;
 import io.totemic.map.Decision;
@@ -28,6 +29,8 @@ import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
@@ -46,9 +49,6 @@ import java.util.stream.IntStream;
 
 /** Turns the calls to one map into those of the protocol. Safe from any thread. */
 final class ClientMap<K, V> implements MapStore<K, V> {
-
-    /** From this version of the protocol on, a key may tell which of its fields its class fixes. */
-    private static final int KEY_TYPES_VERSION = 9;
 
     private static final Bytes ALL_KEYS = Bytes.of(new byte[0]);
     final StateCalls calls;
@@ -113,20 +113,19 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 found -> noted(key, found));
     }
 
-    /** Reads the entry when other writers give way to this client. A node of an older release answers at once. */
+    /** Reads the entry when other writers give way to this client. */
     CompletableFuture<Optional<Stored>> reserve(final EncodedKey key, final int turnMs, final Terms terms) {
         return read(
                 key.bytes().length(),
                 terms,
-                (session, ms) -> session.version >= Call.FUNCTIONS_VERSION
-                        ? new MapCall.Reserve(
-                                name, calls.mayCreate(), ms, session.id, keyFor(session.version, key), turnMs)
-                        : new MapCall.Get(name, calls.mayCreate(), ms, key.untyped()),
+                (session, ms) -> new MapCall.Reserve(
+                        name, calls.mayCreate(), ms, session.id, keyFor(session.version, key), turnMs),
                 found -> noted(key, found));
     }
 
-    private static EncodedKey keyFor(final int version, final EncodedKey key) {
-        return version >= KEY_TYPES_VERSION ? key : key.untyped();
+    @MixedWith(Level.V0_6)
+    private static EncodedKey keyFor(final ProtocolVersion version, final EncodedKey key) {
+        return version.knowsKeyTypes() ? key : key.untyped();
     }
 
     private Optional<Stored> noted(final EncodedKey key, final Answer.Entries found) {
@@ -164,14 +163,8 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         final EncodedKey after = listing.lastKey();
         final long bytes = (long) prefix.bytes().length()
                 + (after == null ? 0 : after.bytes().length());
-        final Lane.Draft scan = (session, ms) -> new MapCall.Scan(
-                name,
-                calls.mayCreate(),
-                ms,
-                prefix,
-                cursor,
-                after,
-                session.version >= MapCall.Scan.RESUMING_VERSION ? since : null);
+        final Lane.Draft scan =
+                (session, ms) -> new MapCall.Scan(name, calls.mayCreate(), ms, prefix, cursor, after, since);
         return read(bytes, terms, scan, page -> page).thenCompose(page -> {
             if (listing.add(page)) {
                 return page.cursor() == null
@@ -244,9 +237,6 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                             keyFor(session.version, writes.keys().get(i)),
                             writes.changes().get(i)))
                     .toList();
-            if (edits.stream().anyMatch(Edit::ephemeral)) {
-                session.onEphemeralEntry();
-            }
             return new MapCall.Write(
                     name,
                     calls.mayCreate(),

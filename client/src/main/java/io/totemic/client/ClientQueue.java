@@ -7,7 +7,6 @@ package io.totemic.client;
 import io.totemic.async.Hindrance;
 import io.totemic.client.transport.RealTimeTransport;
 import io.totemic.clientprotocol.Answer;
-import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Limits;
 import io.totemic.clientprotocol.QueueCall;
 import io.totemic.map.Subscription;
@@ -105,13 +104,7 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 job.value().length(),
                 terms,
-                // A job does without its trace on an older node.
-                (session, ms) -> QueueCall.PutJob.of(
-                        name,
-                        calls.mayCreate(),
-                        ms,
-                        session.idForWrites(),
-                        session.version < Call.JOBS_VERSION ? job.withContext("") : job),
+                (session, ms) -> QueueCall.PutJob.of(name, calls.mayCreate(), ms, session.id, job),
                 answer -> {
                     final Answer.Effect effect = (Answer.Effect) answer;
                     return new Placed(effect.place(), effect.found());
@@ -134,7 +127,7 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 id.length(),
                 terms,
-                (session, ms) -> new QueueCall.CancelJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
+                (session, ms) -> new QueueCall.CancelJob(name, calls.mayCreate(), ms, session.id, id, null),
                 ClientQueue::isAccepted);
     }
 
@@ -154,7 +147,7 @@ final class ClientQueue implements QueueStore {
                 Lane.Kind.WRITE,
                 id.length(),
                 terms,
-                (session, ms) -> new QueueCall.RetryJob(name, calls.mayCreate(), ms, session.idForWrites(), id),
+                (session, ms) -> new QueueCall.RetryJob(name, calls.mayCreate(), ms, session.id, id, null),
                 ClientQueue::isAccepted);
     }
 

@@ -133,7 +133,7 @@ final class ClientTopic implements TopicStore {
                 (long) key.length() + value.length(),
                 terms,
                 (session, ms) -> new TopicCall.Publish(
-                        name, calls.mayCreate(), ms, session.idForWrites(), StoredEvent.textOf(key), value),
+                        name, calls.mayCreate(), ms, session.id, StoredEvent.textOf(key), value, null),
                 answer -> {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
                     return placeOf(answer);
@@ -217,10 +217,7 @@ final class ClientTopic implements TopicStore {
 
     /** Only the end of the topic ends its subscriptions. A token that is refused, for example, may be replaced. */
     private Throwable onReadFailed(final Answer.NotDone refusal) {
-        // A node of version 1 has no codes, and refuses a read for good only if the topic has ended.
-        final boolean isGone = refusal.code() == null
-                ? refusal.reason() == Reason.REFUSED
-                : refusal.code().equals(Refusal.NO_SUCH_STATE.name());
+        final boolean isGone = Refusal.NO_SUCH_STATE.name().equals(refusal.code());
         calls.onListenerRefused(refusal);
         if (isClosed() || isGone) {
             return new NotDoneException(refusal.reason(), refusal.explanation());

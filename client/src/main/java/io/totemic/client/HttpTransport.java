@@ -522,7 +522,8 @@ final class HttpTransport extends RealTimeTransport {
         final String explanation =
                 "HTTP " + status + detail.map(text -> ": " + text).orElse("");
         if (status == HttpURLConnection.HTTP_NOT_FOUND) {
-            return new Failed(Failure.DENIED, "HTTP 404: this is no node of Totemic, or its build knows no clients");
+            return new Failed(
+                    Failure.DENIED, "HTTP 404: this is no node of Totemic, or one that must first be upgraded to 0.6");
         }
         if (status == HttpURLConnection.HTTP_BAD_REQUEST) {
             return new Failed(Failure.MALFORMED, explanation);

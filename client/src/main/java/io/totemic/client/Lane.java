@@ -86,7 +86,7 @@ final class Lane {
         /** Its last draft; null before the first. */
         private Call drafted;
 
-        /** Null unless it is a write that was sent in a lasting session. */
+        /** Null unless it is a write that takes a number, and was sent. */
         private Numbering numbering;
 
         /** Whether an earlier attempt may have been made. */
@@ -214,13 +214,6 @@ final class Lane {
                             Limits.CALL_TIMEOUT_MAX.toMillis(),
                             TimeUnit.NANOSECONDS.toMillis(call.terms.deadlineNs() - sentNs)));
             final Call drafted = call.draft.toCall(session, timeoutMs);
-            if (drafted.sinceVersion() > session.version) {
-                // The node would refuse the whole batch.
-                refuse(
-                        call,
-                        new Answer.NotDone(Reason.REFUSED, "the node is too old for this call: upgrade all nodes"));
-                continue;
-            }
             call.drafted = drafted;
             final Optional<Call.Named> preparation = preparationOf(drafted, session, timeoutMs);
             if (preparation.isPresent() && batch.isEmpty()) {
@@ -233,7 +226,7 @@ final class Lane {
             longestMs = Math.max(longestMs, timeoutMs);
             call.isInFlight = true;
             batch.add(call);
-            if (session.isLasting && drafted instanceof Call.Numbered write) {
+            if (drafted instanceof Call.Numbered write) {
                 calls.add(numbered(call, write, session));
             } else {
                 call.numbering = null;
@@ -281,14 +274,14 @@ final class Lane {
     /** What must be answered before this call is sent: the check of a new name, and then the attachment. */
     private Optional<Call.Named> preparationOf(final Call call, final Session session, final long timeoutMs) {
         final boolean mayCreate = call instanceof Call.ToState toState && toState.create();
-        if (mayCreate && session.version >= Call.BARE_NAMES_VERSION) {
+        if (mayCreate && session.version.knowsBareNames()) {
             final Optional<SessionCall.CheckName> check = attachment.known.checkOf(((Call.ToState) call).state());
             if (check.isPresent()) {
                 return Optional.of(check.get());
             }
         }
         return call.attachesTo()
-                .filter(state -> session.isLasting && session.attachmentTo(state) == 0)
+                .filter(state -> session.attachmentTo(state) == 0)
                 .map(state -> new SessionCall.Attach(session.id, state, mayCreate, timeoutMs, null));
     }
 

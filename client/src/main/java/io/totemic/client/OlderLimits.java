@@ -5,12 +5,13 @@
 package io.totemic.client;
 
 import io.totemic.clientprotocol.Answer;
-import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.LimitCall;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.clientprotocol.TopicCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.StateLimits;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.Retention;
@@ -20,19 +21,20 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /** A node of release 0.6 resets the limits of a topic that a call leaves out, so the client names all three to it. */
+@MixedWith(Level.V0_6)
 final class OlderLimits {
     private OlderLimits() {}
 
-    /** Sets the limits through a node of any release. */
+    /** Sets the limits through a node of either release. */
     static CompletionStage<Answer> set(
             final BiFunction<Lane.Kind, Lane.Draft, CompletionStage<Answer>> ask,
             final StateName state,
             final BooleanSupplier mayCreate,
             final StateLimits limits) {
         final Lane.Draft first = (session, ms) -> {
-            final Call call = new LimitCall.SetLimits(state, mayCreate.getAsBoolean(), ms, limits);
+            final var call = new LimitCall.SetLimits(state, mayCreate.getAsBoolean(), ms, limits);
             // After this round trip the topic exists, and the node knows its limits.
-            return call.sinceVersion() <= session.version
+            return session.version.keepsOmittedLimits() || isUnderstood(call)
                     ? call
                     : new TopicCall.LastPlace(state.name(), mayCreate.getAsBoolean(), ms);
         };
@@ -42,6 +44,12 @@ final class OlderLimits {
                                 .thenCompose(stored ->
                                         set(ask, state, mayCreate, whole(limits, (Answer.StoredLimits) stored)))
                         : CompletableFuture.completedFuture(answer));
+    }
+
+    private static boolean isUnderstood(final LimitCall.SetLimits call) {
+        final boolean omitsSome = call.state().kind().equals(TopicStore.KIND)
+                && (call.bytes() == null || call.events() == null || call.ageSeconds() == null);
+        return !omitsSome && call.lossless() == null;
     }
 
     private static StateLimits whole(final StateLimits named, final Answer.StoredLimits answer) {

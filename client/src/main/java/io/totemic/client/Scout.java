@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Looks for a better node while a lasting session has one that answers. A node is better if it serves a state that the
+ * Looks for a better node while a session has one that answers. A node is better if it serves a state that the
  * present one does not, or if it is the client's home: so clients spread out again after their nodes were restarted.
  * Part of the loop.
  */
@@ -249,10 +249,12 @@ final class Scout {
         }
         final Transport.Line line = loop.transport.lineTo(servers.get(0));
         ask(line, states, there -> {
-            if (there.filter(node -> node.node() != session.node && isBetter.test(node))
+            if (there.filter(node -> node.node() != session.node
+                            && !session.outdated.has(node.node(), loop.nowNs())
+                            && isBetter.test(node))
                     .isPresent()) {
                 line.pinTo(there.get().node());
-                onBetter.accept(new Search.Found(servers.get(0), line));
+                onBetter.accept(new Search.Found(servers.get(0), there.get().node(), line));
             } else {
                 line.abandon();
                 tryEach(servers.subList(1, servers.size()), states, isBetter, onBetter, onNone);

@@ -43,7 +43,7 @@ final class Search {
     private static final Duration CHOOSY_FOR = Duration.ofSeconds(1);
 
     /** A line that is pinned to a node which would take the session. */
-    record Found(int server, Transport.Line line) {}
+    record Found(int server, long node, Transport.Line line) {}
 
     private record Probe(int server, Transport.Line line, long sentNs) {}
 
@@ -53,6 +53,7 @@ final class Search {
     private final Consumer<Found> onFound;
     private final long beganNs;
     private final long presentNode;
+    private final OutdatedNodes outdated;
     private final Map<Probe, Exchange> open = new LinkedHashMap<>();
 
     /**
@@ -73,6 +74,7 @@ final class Search {
         question = List.of(new SessionCall.CheckStates(session.states()));
         server = session.server;
         presentNode = session.node;
+        outdated = session.outdated;
         beganNs = loop.nowNs();
     }
 
@@ -129,7 +131,7 @@ final class Search {
         final Answer answer = Attachment.answerOf(response);
         if (!isStopped && answer instanceof Answer.Checked checked && isGoodEnough(checked)) {
             probe.line.pinTo(checked.node());
-            onFound.accept(new Found(probe.server, probe.line));
+            onFound.accept(new Found(probe.server, checked.node(), probe.line));
             return;
         }
         if (isStopped || hasLasted(URGENT_FOR)) {
@@ -146,7 +148,9 @@ final class Search {
         if (answer != null) {
             attachment.onClusterFault();
         }
-        attachment.onRefusal(probe.server, response);
+        final boolean isOutdated =
+                answer instanceof Answer.Checked checked && outdated.has(checked.node(), loop.nowNs());
+        attachment.onRefusal(probe.server, isOutdated ? OutdatedNodes.REFUSAL : response);
         if (!hasLasted(URGENT_FOR)
                 && asked % Math.max(ASKED_AT_ONCE_MIN, loop.transport.servers().size()) != 0) {
             askNext();
@@ -154,7 +158,7 @@ final class Search {
     }
 
     private boolean isGoodEnough(final Answer.Checked node) {
-        if (!node.hasRoomForOneFrom(presentNode)) {
+        if (!node.hasRoomForOneFrom(presentNode) || outdated.has(node.node(), loop.nowNs())) {
             return false;
         }
         if (!node.absent().isEmpty()) {

@@ -8,6 +8,7 @@ import io.totemic.client.transport.Transport;
 import io.totemic.client.transport.Transport.Response;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
+import io.totemic.clientprotocol.ProtocolVersion;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.StateName;
 import java.time.Duration;
@@ -22,9 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The session of a client. A lasting one moves from node to node, and any other ends with its node. After the client
- * has left it, the session is closed as soon as no lock of it is in use: closing passes its locks on at once. Part of
- * the loop.
+ * The session of a client, which moves from node to node. After the client has left it, the session is closed as soon
+ * as no lock of it is in use: closing passes its locks on at once. Part of the loop.
  */
 final class Session {
 
@@ -34,19 +34,19 @@ final class Session {
 
     private static final int EXCHANGES_MAX = 8;
 
-    /** The way to a node that may take the closing of a lasting session; empty while there is none. */
+    /** The way to a node that may take the closing of the session; empty while there is none. */
     interface Elsewhere {
         Optional<Transport.Line> line();
     }
 
-    final boolean isLasting;
+    final OutdatedNodes outdated = new OutdatedNodes();
     final Duration timeout;
     final CompletableFuture<Void> closed = new CompletableFuture<>();
 
     /** The next five fields change with each move. */
     String id;
 
-    int version;
+    ProtocolVersion version;
     volatile int server;
     long node;
     Transport.Line line;
@@ -69,7 +69,6 @@ final class Session {
     private boolean isClosing;
     private boolean hasWaitedEnough;
     private boolean isLastOfClient;
-    private boolean hasEphemeralEntries;
 
     Session(
             final Loop loop,
@@ -79,7 +78,6 @@ final class Session {
             final Elsewhere elsewhere) {
         this.loop = loop;
         this.elsewhere = elsewhere;
-        isLasting = Boolean.TRUE.equals(opened.resumable());
         timeout = Duration.ofMillis(opened.timeoutMs());
         onPlaced(server, line, opened);
     }
@@ -90,25 +88,12 @@ final class Session {
         line = newLine;
         id = opened.session();
         node = opened.node();
-        version = Objects.requireNonNullElse(opened.version(), 1);
-        if (version >= Call.LASTING_VERSION) {
-            line.pinTo(node);
-        }
-    }
-
-    /** What calls to queues and topics name as their session; null if the node would refuse that field. */
-    String idForWrites() {
-        return version >= 2 ? id : null;
-    }
-
-    /** Whether heartbeats wait for the news of idle consumers. */
-    boolean letsConsumersRest() {
-        return version >= Call.RESTING_VERSION;
+        version = ProtocolVersion.sharedWith(opened.version()).orElseThrow();
+        line.pinTo(node);
     }
 
     Call heartbeat(final Duration wait) {
-        return new SessionCall.Heartbeat(
-                id, wait.toMillis(), letsConsumersRest() ? List.copyOf(consumers.keySet()) : null);
+        return new SessionCall.Heartbeat(id, wait.toMillis(), List.copyOf(consumers.keySet()));
     }
 
     /** {@code onNews} runs whenever a heartbeat says that this consumer should ask. */
@@ -184,15 +169,6 @@ final class Session {
         return users > 0;
     }
 
-    void onEphemeralEntry() {
-        hasEphemeralEntries = true;
-    }
-
-    /** Whether its end would cost the application nothing but its places in the queues for locks. */
-    boolean holdsNothing() {
-        return users == 0 && consumers.isEmpty() && !hasEphemeralEntries;
-    }
-
     /** Whether so few batches are under way that one more may have a connection. */
     boolean hasRoom() {
         return exchanges.size() < EXCHANGES_MAX;
@@ -206,7 +182,7 @@ final class Session {
 
     /** The client closes, so no later session can take the closing of this one to another node. */
     void leaveForGood() {
-        isLastOfClient = isLasting && !attached.isEmpty();
+        isLastOfClient = !attached.isEmpty();
         if (isLastOfClient) {
             loop.after(LAST_ANSWER_WITHIN, () -> giveUp(TotemicClient.CLOSED));
         }
@@ -240,13 +216,13 @@ final class Session {
         }
     }
 
-    /** Any node can close a lasting session, until that has run out anyway. */
+    /** Any node can close the session, until that has run out anyway. */
     private void close(final Transport.Line through) {
-        final Call call = isLasting ? new SessionCall.CloseSession(id, states()) : new SessionCall.CloseSession(id);
+        final Call call = new SessionCall.CloseSession(id, states());
         final var unused = new Exchange(loop, through, List.of(call), CLOSED_WITHIN, response -> {
             line.abandon();
             closed.complete(null);
-            if (isLasting && !(Attachment.answerOf(response) instanceof Answer.Done)) {
+            if (!(Attachment.answerOf(response) instanceof Answer.Done)) {
                 closeLater();
             }
         });

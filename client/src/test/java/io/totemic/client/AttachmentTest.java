@@ -31,7 +31,6 @@ final class AttachmentTest {
     @Test
     void shouldLetItsHeartbeatWaitOnANodeThatDoesNotServe() {
         final PlayedNode played = new PlayedNode(Call.VERSION);
-        played.resumable = true;
         played.isServing = false;
         final var unused = TotemicClient.over(played);
 

@@ -15,6 +15,8 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.clientprotocol.TopicCall;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -62,8 +64,9 @@ final class BareNameTest {
     }
 
     @Test
-    void shouldNotAskAnOlderNode() {
-        start(Call.BARE_NAMES_VERSION - 1, new Answer.Done());
+    @MixedWith(Level.V0_6)
+    void shouldNotAskANodeOfThePreviousRelease() {
+        start(8, new Answer.Done());
 
         assertThat(publishTo("news")).isCompleted();
         assertThat(node.received(SessionCall.CheckName.class)).isEmpty();

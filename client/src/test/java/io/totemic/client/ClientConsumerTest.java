@@ -42,14 +42,15 @@ final class ClientConsumerTest {
 
     @Test
     void shouldNotWaitForJobsInACallThatMayNeedANewConnection() {
-        final PlayedNode node = new PlayedNode(Call.RESTING_VERSION - 1);
+        final PlayedNode node = new PlayedNode(Call.VERSION);
         final TotemicClient client = TotemicClient.over(node);
         node.answers = call -> {
             if (!(call instanceof ConsumerCall.TakeJobs)) {
                 return new Answer.Done();
             }
-            final boolean isBroken = node.received(ConsumerCall.TakeJobs.class).size() == 3;
-            return isBroken ? null : new Answer.Jobs(0, 1, List.of(), List.of());
+            // Each answer has news, so the consumer is busy from the second on.
+            final int taken = node.received(ConsumerCall.TakeJobs.class).size();
+            return taken == 4 ? null : new Answer.Jobs(taken, 1, List.of(), List.of());
         };
 
         client.queue("mails", String.class).consume(1, job -> {});
@@ -57,7 +58,7 @@ final class ClientConsumerTest {
 
         assertThat(node.received(ConsumerCall.TakeJobs.class))
                 .extracting(ConsumerCall.TakeJobs::waitMs)
-                .startsWith(0L, null, null, 0L, null);
+                .startsWith(0L, 0L, 250L, 250L, 0L, 250L);
     }
 
     @Test

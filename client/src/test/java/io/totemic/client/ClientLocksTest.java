@@ -64,7 +64,6 @@ final class ClientLocksTest {
     /** The node would make the write after the release, but not after the end of the session. */
     @Test
     void shouldCloseItsSessionInsteadOfReleasingALockWhoseWriteIsStuck() {
-        node.resumable = true;
         node.isStuck = MapCall.Write.class::isInstance;
         final HeldLock held = lock();
         client.map("stock", String.class, String.class).put("a", "b");

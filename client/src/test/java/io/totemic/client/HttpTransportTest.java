@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** One name for two servers of the JDK, which answer with the last byte of their address as their node. */
 @Timeout(30)
 final class HttpTransportTest {
-    private static final List<Call> CALLS = List.of(new SessionCall.OpenSession(null));
+    private static final List<Call> CALLS = List.of(new SessionCall.OpenSession(null, null, null));
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final CompletableFuture<Void> nameServerIsBack = new CompletableFuture<>();

@@ -55,13 +55,12 @@ final class PlayedNode implements Transport {
     /** The calls that the node takes, and never answers. */
     Predicate<Call> isStuck = call -> false;
 
-    /** True for sessions that outlive their node. */
-    Boolean resumable;
+    /** Null for a node whose ring has no sessions that outlive their node. */
+    Boolean resumable = true;
 
     /** Whether {@link #answers} decides about sessions too. */
     boolean isFull;
 
-    /** A test lowers this to have another node behind the same address. */
     int version;
 
     /** Whether the next heartbeat finds that the node does not have the session. */
@@ -119,13 +118,7 @@ final class PlayedNode implements Transport {
     }
 
     private Response respond(final List<Call> calls) {
-        if (version == 1 && calls.get(0) instanceof SessionCall.OpenSession open && open.version() != null) {
-            return new Failed(Failure.MALFORMED, "HTTP 400");
-        }
-        if (version < Call.RETRY_TIME_VERSION
-                && calls.get(0) instanceof SessionCall.ResumeSession resume
-                && resume.consumers().stream()
-                        .anyMatch(kept -> kept.redelivery().retryFor() != null)) {
+        if (version == 1 && calls.get(0) instanceof SessionCall.OpenSession) {
             return new Failed(Failure.MALFORMED, "HTTP 400");
         }
         try {
@@ -152,7 +145,7 @@ final class PlayedNode implements Transport {
         }
         received.add(call);
         return call instanceof SessionCall.OpenSession && !isFull
-                ? new Answer.SessionOpened("s", 1, 10_000, version == 1 ? null : version, resumable, null)
+                ? new Answer.SessionOpened("s", 1, 10_000, version, resumable, null)
                 : answers.apply(call);
     }
 

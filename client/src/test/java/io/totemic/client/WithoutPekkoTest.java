@@ -76,7 +76,7 @@ final class WithoutPekkoTest {
 
         private Answer answer(final Call call) {
             if (call instanceof SessionCall.OpenSession) {
-                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, null, null);
+                return new Answer.SessionOpened("s", 1, 10_000, Call.VERSION, true, null);
             }
             if (call instanceof SessionCall.Heartbeat) {
                 return new Answer.Status(1, true, false, List.of(), List.of(), List.of(), null, null, null, null, null);

@@ -49,8 +49,11 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
     static final String PREFIX = "/client/";
 
     private static final String BATCH = "batch";
-    private static final List<String> HEADERS =
-            List.of("authorization", "content-encoding", Transport.NODE_HEADER.toLowerCase(Locale.ROOT));
+    private static final List<String> HEADERS = List.of(
+            "authorization",
+            "content-encoding",
+            OutdatedClients.HEADER,
+            Transport.NODE_HEADER.toLowerCase(Locale.ROOT));
 
     /** Heartbeats and other short calls are paid for with their connection. */
     private static final int PREPAID_BYTES = 8 * 1024;
@@ -125,6 +128,9 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 calls = isBatch ? Gateway.CALLS.decodeCalls(json) : List.of(Gateway.CALLS.decodeCall(name, json));
             } catch (final IOException invalid) {
                 return refuse(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
+            }
+            if (OutdatedClients.haveSent(request, calls, isBatch, forms.orElseThrow())) {
+                return refuse(OutdatedClients.refusal());
             }
             if (!room.tryToServe(purposeOf(calls))) {
                 return refuse(JsonAnswers.error(

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests as the HTTP libraries of other languages frame them. */
@@ -98,6 +99,36 @@ final class FramingTest {
 
     private static HttpReply reply(final Socket socket) throws IOException {
         return HttpReply.read(socket.getInputStream());
+    }
+
+    /** The first three are what our clients of 0.4 and 0.5 send. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            403 |      | batch?raw=true           | [{'call':'open-session'}]
+            403 |      | batch?raw=true           | [{'call':'open-session','version':7,'name':'a','timeoutMs':3000}]
+            403 |      | open-session?forms=typed | {'version':7,'name':'a','timeoutMs':3000}
+            200 |      | batch?raw=true           | [{'call':'open-session','version':8,'name':'a','timeoutMs':3000}]
+            200 |      | open-session?forms=typed | {'version':8,'name':'a','timeoutMs':3000}
+            200 |      | open-session?forms=typed | {'name':'a','timeoutMs':3000}
+            200 |      | open-session             | {'version':2}
+            200 | curl | batch?raw=true           | [{'call':'open-session'}]
+            200 | curl | open-session?forms=typed | {'version':7,'name':'a','timeoutMs':3000}
+            """)
+    void shouldRefuseOutdatedClientsButNoScripts(
+            final int status, final String agent, final String call, final String body) throws Exception {
+        final String fields = agent == null ? "" : "User-Agent: " + agent + "\r\n";
+
+        // Pekko reads a request in chunks, and the server itself any other.
+        for (final Socket socket : List.of(
+                send("POST /client/" + call, fields + "Content-Length: " + body.length(), body),
+                send(
+                        "POST /client/" + call,
+                        fields + CHUNKED,
+                        "%x\r\n%s\r\n0\r\n\r\n".formatted(body.length(), body)))) {
+            final HttpReply reply = reply(socket);
+            assertThat(reply.status()).isEqualTo(status);
+            assertThat(reply.text()).contains(status == 200 ? "session-opened" : "upgrade the client to 0.6");
+        }
     }
 
     @Test

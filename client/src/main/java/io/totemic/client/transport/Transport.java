@@ -50,7 +50,7 @@ public interface Transport {
         /** See {@link Transport#send}. */
         Runnable send(List<Call> calls, Consumer<Response> onResponse);
 
-        /** Later batches must reach this node, even if a load balancer stands before it. Needs version 4. */
+        /** Later batches must reach this node, even if a load balancer stands before it. */
         default void pinTo(final long node) {}
 
         /** Whether the server has accepted a new connection of this line. */

@@ -265,10 +265,6 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         return lease.getNow(null) != null && lease.join().isHeld();
     }
 
-    private boolean canSessionsLast() {
-        return lease.join().forClients().areSessionsLasting();
-    }
-
     private void review(final ClientSession session) {
         final boolean mustMove = session.reviewVisits() || isLeaving || (session.isDismissed && !session.isDraining());
         // A client whose replica is blocked here would wait for ever. That of a lasting session finds a better node
@@ -428,7 +424,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
                             () -> states.refuseAbsent(question, toState));
         } else if (call instanceof SessionCall.OpenSession open) {
             question.answer(sessions.refusalOfSession(question.rights())
-                    .orElseGet(() -> sessions.open(open, question.rights(), canSessionsLast(), clock.nowNs())));
+                    .orElseGet(() -> sessions.open(open, question.rights(), clock.nowNs())));
         } else if (call instanceof SessionCall.CheckStates || call instanceof SessionCall.ResumeSession) {
             question.answer(resumptions
                     .delay()
@@ -450,7 +446,7 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
 
     private Answer admit(final Question question) {
         return question.call() instanceof SessionCall.ResumeSession resume
-                ? sessions.resume(resume, question.rights(), canSessionsLast(), clock.nowNs())
+                ? sessions.resume(resume, question.rights(), clock.nowNs())
                 : resumptions.check(
                         ((SessionCall.CheckStates) question.call())
                                 .states().stream()

@@ -34,8 +34,6 @@ import java.util.stream.Stream;
  */
 final class Resumptions {
 
-    static final String OLDER_BUILD = "a node with an older build has joined the ring";
-
     private final TotemicNode node;
     private final States states;
     private final Map<StateKind, ClientRequests> types;

@@ -110,11 +110,10 @@ final class Sessions {
         return byId.values().stream().filter(session -> session.ofTypes.tenant().equals(rights.name()));
     }
 
-    /** {@code canLast} says whether all nodes of the ring know sessions that outlive their node. */
-    Answer open(final SessionCall.OpenSession call, final Rights rights, final boolean canLast, final long nowNs) {
+    Answer open(final SessionCall.OpenSession call, final Rights rights, final long nowNs) {
         final int version = Math.min(Call.VERSION, Objects.requireNonNullElse(call.version(), Call.VERSION));
         final UUID secret = door.secrets.get();
-        if (call.timeoutMs() == null || !canLast) {
+        if (call.timeoutMs() == null) {
             return opened(add(secret.toString(), secret, rights, Optional.empty(), nowNs), version);
         }
         final SessionId id = new SessionId(secret, Duration.ofMillis(call.timeoutMs()), 1);
@@ -122,15 +121,12 @@ final class Sessions {
                 add(id.toString(), secret, rights, Optional.of(id.identity(rights, call.name())), nowNs), version);
     }
 
-    Answer resume(final SessionCall.ResumeSession call, final Rights rights, final boolean canLast, final long nowNs) {
+    Answer resume(final SessionCall.ResumeSession call, final Rights rights, final long nowNs) {
         final SessionId id = SessionId.parse(call.session())
                 .map(last -> last.inEpoch(call.epoch()))
                 .orElse(null);
         if (id == null) {
             return Refusal.NOT_RESUMABLE.because("only a session that was opened as resumable can be resumed");
-        }
-        if (!canLast) {
-            return new Answer.SessionEnded(Resumptions.OLDER_BUILD);
         }
         final List<Call.Access> accesses = Resumptions.accessesOf(call);
         final Optional<Call.Access> withdrawn =
@@ -151,7 +147,7 @@ final class Sessions {
             final ClientSession session = add(id.toString(), door.secrets.get(), rights, Optional.of(identity), nowNs);
             accesses.forEach(access -> session.owner.onUsed(access, rights));
             parts.resumptions.resume(call, session, session.visits.orElseThrow());
-            // This call does not say which version the client speaks, so an older one is told a later version.
+            // This call does not say which version the client speaks, so it may be told a later one.
             return opened(session, Call.VERSION);
         });
     }

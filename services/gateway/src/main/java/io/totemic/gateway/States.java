@@ -240,7 +240,7 @@ final class States {
                     call.state() + " is being opened"
                             + delay.map(why -> ": " + why).orElse(""));
         } else {
-            question.refuse(Refusal.NO_SUCH_STATE, call.state().absence());
+            question.refuse(Refusal.NO_SUCH_STATE, call.state() + " does not exist, or was destroyed");
         }
     }
 

@@ -117,12 +117,11 @@ final class Visits implements LockScope.Holding {
         final int before = lost.size();
         byState.forEach((name, attached) -> {
             switch (attached.visit.standing()) {
-                case ATTACHING -> {}
                 case HOSTED -> attached.whenHosted.complete(new Answer.Done());
                 case ABSENT -> lost.add(name);
                 case DISPLACED -> onDisplaced(name, attached.state, hasLocksIn);
                 case REVOKED -> endedBecause = Optional.of(REVOKED);
-                case UNSUPPORTED -> endedBecause = Optional.of(Resumptions.OLDER_BUILD);
+                default -> {}
             }
             if (attached.state.isClosed() && !attached.visit.standing().isFinal()) {
                 // Its actor may have stopped before it has heard of the visit.

@@ -38,7 +38,7 @@ final class ClientSessionTest {
     }
 
     private CompletableFuture<Answer> heartbeat(final long waitMs) {
-        final SessionCall.Heartbeat call = new SessionCall.Heartbeat("s", waitMs);
+        final SessionCall.Heartbeat call = new SessionCall.Heartbeat("s", waitMs, null);
         final Question question = new Question(call, Rights.ALL, () -> "", new CompletableFuture<>());
         session.onHeartbeat(question, call, 0);
         return question.answer();

@@ -17,7 +17,7 @@ final class ClosingsTest {
     private final Closings closings = new Closings();
     private final CompletableFuture<Answer> outcome = new CompletableFuture<>();
     private final Question question =
-            new Question(new SessionCall.CloseSession("s"), Rights.ALL, () -> "", new CompletableFuture<>());
+            new Question(new SessionCall.CloseSession("s", null), Rights.ALL, () -> "", new CompletableFuture<>());
 
     @Test
     void shouldAnswerAsSoonAsTheStatesHaveConfirmed() {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class RunningCallsTest {
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final Call WRITE = new QueueCall.CancelJob("mails", false, 2_000L, "s", "a");
+    private static final Call WRITE = new QueueCall.CancelJob("mails", false, 2_000L, "s", "a", null);
     private static final Call READ = new QueueCall.CountJobs("mails", false, 2_000L, null, null);
 
     private record State(boolean isClosed) implements OpenState {

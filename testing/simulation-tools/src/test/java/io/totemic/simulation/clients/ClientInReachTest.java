@@ -10,18 +10,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.Election;
 import io.totemic.map.SharedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.Seeds;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.topic.From;
 import io.totemic.topic.Topic;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,13 +49,6 @@ final class ClientInReachTest {
         return election;
     }
 
-    private static void restart(final SimulatedCluster cluster, final int node) {
-        cluster.leave(node)
-                .runFor(Duration.ofSeconds(3))
-                .start(node)
-                .awaitOneRing()
-                .runFor(Duration.ofSeconds(5));
-    }
 
     @Test
     void shouldTakeAWatcherAndASubscriberFromAKeeperWhoseReplicasAreBlocked() {
@@ -169,25 +157,6 @@ final class ClientInReachTest {
             cluster.runFor(Duration.ofSeconds(5)).runUntil(election::isLeader, LONG);
 
             assertThat(election.token().orElseThrow()).isGreaterThan(latest);
-        });
-    }
-
-    @Test
-    void shouldChangeToALastingSessionWhenAllKeepersAreUpgraded() {
-        final Capabilities older = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()));
-        THREE.check(cluster -> {
-            cluster.all().forEach(node -> cluster.act(new Action.Build(node, older)));
-            final SimulatedClient client =
-                    cluster.keepOn(1, 2, 3).start().awaitOneRing().client(2, 3, 1);
-            for (int node = 3; node >= 1; node--) {
-                restart(cluster.act(new Action.Build(NodeId.of(node), Capabilities.OWN)), node);
-            }
-            final Election election = lead(cluster.runFor(Duration.ofSeconds(35)), client.totemic());
-            final Optional<Place> token = election.token();
-
-            restart(cluster, client.node().orElseThrow().value());
-
-            assertThat(election.token()).isEqualTo(token);
         });
     }
 }

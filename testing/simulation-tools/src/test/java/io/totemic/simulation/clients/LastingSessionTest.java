@@ -17,8 +17,6 @@ import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.queue.Job;
@@ -29,7 +27,6 @@ import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
@@ -464,25 +461,6 @@ final class LastingSessionTest {
         client.heal();
         await(held.whenLost());
         assertThat(held.trouble().orElseThrow()).contains("operator");
-        assertThat(await(wasStillHeld)).isFalse();
-    }
-
-    @SimulatedTest(
-            seeds = 2,
-            totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
-    void shouldOutwaitALongLeaseWhenAnOlderBuildJoins(final SimulatedCluster given) {
-        start(given);
-        final SimulatedClient client = cluster.client(1);
-        final HeldLock held = await(request(client));
-        final CompletableFuture<Boolean> wasStillHeld =
-                request(cluster.client(2)).thenApply(any -> held.isHeld());
-        cluster.leave(3).runFor(Duration.ofSeconds(5));
-        cluster.act(new Action.Build(
-                NodeId.of(3), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()))));
-        client.cutOff();
-
-        cluster.start(3);
-
         assertThat(await(wasStillHeld)).isFalse();
     }
 

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls as curl or an older client sends them. Apostrophes stand for quotation marks. */
+/** Calls as curl sends them. Apostrophes stand for quotation marks. */
 final class PlainWritesTest {
     private static final Duration A_WHILE = Duration.ofSeconds(15);
 

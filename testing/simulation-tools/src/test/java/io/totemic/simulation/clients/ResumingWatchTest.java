@@ -183,15 +183,16 @@ final class ResumingWatchTest {
         cluster = given.keepOn(1, 2, 3).start().awaitOneRing();
         ofNode = ReplicatedMap.open(cluster.totemic(4), "it", KeptCluster.DURABLE);
         final Gateway gateway = new Gateway(cluster.runFor(A_WHILE).totemic(1), Optional.empty());
-        final String session = ((Answer.SessionOpened) call(gateway, new SessionCall.OpenSession(null))).session();
+        final String session =
+                ((Answer.SessionOpened) call(gateway, new SessionCall.OpenSession(null, null, null))).session();
         final EncodedKey prefix = EncodedKey.exactly(Bytes.of(PlainPayloads.ofPrimitive("web/")));
         call(gateway, new MapCall.Watch(session, 1, "it", prefix, true));
         write(1, number -> Write.put("first", ""));
         cluster.runFor(SOON);
-        call(gateway, new SessionCall.Heartbeat(session, 0));
+        call(gateway, new SessionCall.Heartbeat(session, 0, null));
         write(1, number -> Write.put("second", ""));
         cluster.runFor(SOON);
-        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0, null))).changes())
                 .isEmpty();
 
         write(300, number -> switch (number) {
@@ -201,7 +202,7 @@ final class ResumingWatchTest {
         });
         cluster.runFor(SOON);
 
-        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0))).changes())
+        assertThat(((Answer.Status) call(gateway, new SessionCall.Heartbeat(session, 0, null))).changes())
                 .hasSize(1);
     }
 

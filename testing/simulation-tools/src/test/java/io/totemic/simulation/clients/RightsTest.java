@@ -47,8 +47,8 @@ final class RightsTest {
     }
 
     private String session() {
-        return ((Answer.SessionOpened)
-                        call(SHOP, new SessionCall.OpenSession(null)).get(0))
+        return ((Answer.SessionOpened) call(SHOP, new SessionCall.OpenSession(null, null, null))
+                        .get(0))
                 .session();
     }
 
@@ -109,17 +109,18 @@ final class RightsTest {
         call(SHOP, new LockCall.Acquire(session, 1, "shop/a", null, false, null, 5_000L));
         final Rights withoutUnused = new Rights("shop", List.of(OWN), 2);
         final Answer.Status status = (Answer.Status)
-                call(withoutUnused, new SessionCall.Heartbeat(session, 0)).get(0);
+                call(withoutUnused, new SessionCall.Heartbeat(session, 0, null)).get(0);
         assertThat(status.locks().get(0).leaseMs()).isPositive();
 
         final Rights withoutUsed = new Rights("shop", List.of(new Call.Access(false, "shop/")), 2);
         for (final Rights overtaken : List.of(withoutUsed, SHOP, withoutUsed)) {
-            assertThat(call(overtaken, new SessionCall.Heartbeat(session, 0)))
+            assertThat(call(overtaken, new SessionCall.Heartbeat(session, 0, null)))
                     .hasOnlyElementsOfType(Answer.Status.class);
             cluster.runFor(Duration.ofSeconds(3));
         }
-        assertThat(call(withoutUsed, new SessionCall.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
-        assertThat(call(SHOP, new SessionCall.Heartbeat(session, 0))).containsExactly(Answer.SessionEnded.HERE);
+        assertThat(call(withoutUsed, new SessionCall.Heartbeat(session, 0, null)))
+                .containsExactly(Answer.SessionEnded.HERE);
+        assertThat(call(SHOP, new SessionCall.Heartbeat(session, 0, null))).containsExactly(Answer.SessionEnded.HERE);
 
         final Call next = new LockCall.Acquire(session(), 1, "shop/a", null, false, null, 5_000L);
         assertThat(((Answer.Lock) call(SHOP, next).get(0)).state()).isEqualTo(Answer.LockState.WAITING);

@@ -29,15 +29,11 @@ import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.engine.MapType;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.keeper.KeptCluster;
 import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
-import io.totemic.simulation.schedule.Action;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
@@ -70,12 +66,6 @@ final class SimulatedClientsTest {
         ofNode = ReplicatedMap.open(cluster.totemic(1), "it", KeptCluster.DURABLE);
         locks = Locks.open(cluster.totemic(1), LockEngine.DEFAULT_TABLE);
         cluster.runFor(A_WHILE);
-    }
-
-    /** Sessions then end with their node. */
-    private static SimulatedCluster withOlderBuild(final SimulatedCluster given) {
-        return given.act(new Action.Build(
-                NodeId.of(1), Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.LASTING_SESSIONS.number()))));
     }
 
     private <T> T await(final CompletionStage<T> stage) {
@@ -128,22 +118,6 @@ final class SimulatedClientsTest {
         client.pause(Duration.ofSeconds(12));
         await(successor);
         await(held.whenLost());
-    }
-
-    @SimulatedTest(seeds = 2)
-    void shouldHandOverAtOnceWhenItsNodeLeavesBesideAnOlderBuild(final SimulatedCluster given) {
-        start(withOlderBuild(given));
-        final SimulatedClient client = cluster.client(2, 3);
-        final HeldLock held = lock(client);
-        final var successor = successor();
-
-        cluster.leave(2).await(held.whenLost(), SOON);
-        cluster.await(mapOf(client).put("a", "moved"), SOON);
-        cluster.runFor(SOON);
-        assertThat(successor).isNotDone();
-        held.close();
-
-        cluster.await(successor, SOON);
     }
 
     @SimulatedTest(seeds = 2)
@@ -220,7 +194,7 @@ final class SimulatedClientsTest {
         start(given);
         final Gateway gateway = new Gateway(cluster.totemic(1), Optional.empty());
         final List<Answer> sessions =
-                await(gateway.call(Collections.nCopies(2_049, new SessionCall.OpenSession(Call.VERSION))));
+                await(gateway.call(Collections.nCopies(2_049, new SessionCall.OpenSession(Call.VERSION, null, null))));
         final String session = ((Answer.SessionOpened) sessions.get(0)).session();
         final EncodedKey key = EncodedKey.exactly(Bytes.of(new byte[1]));
 
@@ -233,21 +207,22 @@ final class SimulatedClientsTest {
                 .toList())));
 
         assertThat(await(successor())).isInstanceOf(Locks.Held.class);
-        assertThat(await(gateway.call(List.of(new SessionCall.OpenSession(Call.VERSION)))))
+        assertThat(await(gateway.call(List.of(new SessionCall.OpenSession(Call.VERSION, null, null)))))
                 .hasOnlyElementsOfType(Answer.SessionOpened.class);
     }
 
     @SimulatedTest(seeds = 1)
     void shouldNotLetAQueuedWriteOvertakeAnUnknownOne(final SimulatedCluster given) {
-        start(withOlderBuild(given));
+        start(given);
         final SharedMap<String, String> map = mapOf(cluster.client(2, 3));
         await(map.put("a", "0"));
 
-        cluster.pause(2, Duration.ofSeconds(8));
+        // The writes cannot be repeated anywhere before their timeout.
+        cluster.all().forEach(node -> cluster.pause(node.value(), Duration.ofMinutes(1)));
         final var first = map.put("a", "1").<Throwable>handle((version, failure) -> failure);
         final var second = map.put("a", "2").<Throwable>handle((version, failure) -> failure);
 
-        assertThat(await(first)).hasMessageContaining("UNKNOWN");
+        assertThat(cluster.await(first, Duration.ofSeconds(50))).hasMessageContaining("UNKNOWN");
         assertThat(await(second)).hasMessageContainingAll("NOT_READY", "overtaken");
     }
 
@@ -260,28 +235,6 @@ final class SimulatedClientsTest {
 
         assertThat(Stream.generate(map::read).limit(20).toList())
                 .allMatch(read -> await(read).size() == 2_000);
-    }
-
-    @SimulatedTest(seeds = 2)
-    void shouldGetNoLockBesideABuildThatWouldNotWaitForItsLease(final SimulatedCluster given) {
-        start(given);
-        cluster.act(new Action.Build(NodeId.of(1), Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL))));
-        cluster.restart(1).awaitOneRing();
-        locks = Locks.open(cluster.totemic(1), LockEngine.DEFAULT_TABLE);
-        final SimulatedClient client = cluster.client(2);
-        final var lock = client.totemic().acquire("a", Mode.EXCLUSIVE, null);
-
-        await(mapOf(client).put("a", "lasting"));
-        final var ephemeral =
-                mapOf(client).put("b", "x", Lifetime.EPHEMERAL).<Throwable>handle((version, failure) -> failure);
-        assertThat(await(ephemeral)).hasMessageContaining("REFUSED");
-        cluster.runFor(A_WHILE);
-        assertThat(lock).isNotDone();
-        // The client that cannot use the lock must not keep it from a node.
-        ((Locks.Held) await(successor())).close();
-
-        cluster.leave(1);
-        assertThat(await(lock).orElseThrow().isHeld()).isTrue();
     }
 
     @SimulatedTest(seeds = 2)
@@ -366,9 +319,9 @@ final class SimulatedClientsTest {
         cluster.runFor(SOON);
 
         assertThat(await(gateway.call(List.of(
-                        new SessionCall.OpenSession(1),
-                        new SessionCall.OpenSession(99),
-                        new SessionCall.OpenSession(null)))))
+                        new SessionCall.OpenSession(1, null, null),
+                        new SessionCall.OpenSession(99, null, null),
+                        new SessionCall.OpenSession(null, null, null)))))
                 .extracting(answer -> ((Answer.SessionOpened) answer).version())
                 .containsExactly(1, Call.VERSION, Call.VERSION);
     }

@@ -71,7 +71,7 @@ final class TenantsTest {
     }
 
     private String session(final Rights rights) {
-        return ((Answer.SessionOpened) call(rights, new SessionCall.OpenSession(null))).session();
+        return ((Answer.SessionOpened) call(rights, new SessionCall.OpenSession(null, null, null))).session();
     }
 
     private static long served(final List<Answer> answers) {
@@ -93,7 +93,7 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldKeepSessionsForOthersButNotWithoutBound(final SimulatedCluster given) {
         start(given);
-        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null);
+        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null, null, null);
 
         assertThat(served(call(GREEDY, 2_100, open))).isEqualTo(2_048);
 
@@ -105,7 +105,7 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldAdmitAFewOthersWhileOneHasAllConnections(final SimulatedCluster given) {
         start(given);
-        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null);
+        final IntFunction<Call> open = any -> new SessionCall.OpenSession(null, null, null);
         call(GREEDY, 161, open);
 
         isCrowded.set(true);
@@ -210,7 +210,8 @@ final class TenantsTest {
                 false);
         assertThat(call(
                         rights,
-                        new MapCall.Write(rights.name() + "/a", true, null, null, List.of(edit), false, false, null)))
+                        new MapCall.Write(
+                                rights.name() + "/a", true, null, null, List.of(edit), false, false, null, null, null)))
                 .isInstanceOf(Answer.Written.class);
     }
 }
