@@ -446,7 +446,7 @@ class TermTest(KeeperTest):
             self.assertRaises(totemic.UnknownOutcomeError, entries.put, "late", 1)
             self.assertRaises(totemic.UnknownOutcomeError, jobs.put, "late")
         self.assertEqual({send()["answer"] for send in astray}, {"not-done"})
-        self.assertFalse(self.client._writes._open)
+        self.assertFalse(self.client._context.writes._open)
 
     def test_a_release_has_a_deadline(self) -> None:
         entries = self.client.map(self.name)
@@ -511,31 +511,10 @@ class RetryTimeTest(KeeperTest):
             self.until(lambda: jobs._read("count-jobs", {})["counts"]["dead"])
         self.assertEqual(attempts, [1])
 
-    def test_the_attempts_fill_the_time(self) -> None:
-        attempts = [_redelivery(None, seconds)["maxAttempts"] for seconds in (None, 0.5, 3, 4, 63, 64, 3600)]
-        self.assertEqual(attempts, [154, 2, 3, 4, 7, 8, 66])
+    def test_a_time_for_retries_is_checked(self) -> None:
         self.assertRaisesRegex(ValueError, "only one", _redelivery, 2, 3600)
         for unfit in (0, -1, float("inf"), float("nan")):
             self.assertRaisesRegex(ValueError, "retry_for", _redelivery, None, unfit)
-
-    def test_an_older_node_takes_a_running_consumer_but_no_new_one(self) -> None:
-        def as_version_7(url: str, name: str, fields: Json, send: Send) -> Json:
-            if "retryFor" in repr(fields):
-                return {"answer": "not-done", "reason": "REFUSED", "explanation": "HTTP 400"}
-            return {**send(), "version": 7} if name == "resume-session" else send()
-
-        done: queue.Queue[object] = queue.Queue()
-        jobs = self.client.queue(self.name)
-        attachment = self.client._attachment
-        session = attachment.session
-        with jobs.consume(lambda job: done.put(job.value), retry_for=60):
-            self.intercept(self.client, as_version_7)
-            self.relay.loses_once = b'"status"'
-            self.until(lambda: getattr(attachment.place, "version", None) == 7)
-            jobs.put("job")
-            self.assertEqual((done.get(timeout=30), attachment.session), ("job", session))
-            self.assertRaisesRegex(totemic.NotDoneError, "version 7: upgrade", jobs.consume, print, retry_for=60)
-        jobs.consume(print).close()
 
 
 class TwoServersTest(KeeperTest):

@@ -11,18 +11,16 @@ import random
 import threading
 import time
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any
 
 from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, now
-from ._errors import NotDoneError, checked, is_passing, reason_of, refusal
-from ._heartbeats import Heartbeats, Patience
+from ._errors import NotDoneError, checked, is_passing, reason_of
+from ._heartbeats import Heartbeats
 from ._http import Server
 from ._known import KnownStates
 from ._search import Found, Scout, Search
-from ._session import BARE_NAMES_VERSION, OLDEST_VERSION, VERSION, Place, Session, untimed
-
-if TYPE_CHECKING:
-    from ._watches import Follower
+from ._session import Place, Session
+from ._standing import Standing
+from ._versions import VERSION, OutdatedNodes, knows_bare_names
 
 _BACKOFF_MAX = 6
 _ADMITTED_WITHIN = 4.0
@@ -30,7 +28,7 @@ _ADMITTED_WITHIN = 4.0
 _REPEATED_FOR = 0.75
 
 
-class Attachment:
+class Attachment(Standing):
     """Keeps the client in a session, on a thread of its own. `Heartbeats` say when its node is in trouble.
 
     state      event                                            next state
@@ -45,23 +43,13 @@ class Attachment:
     """
 
     def __init__(self, servers: list[Server], name: str, timeout: float) -> None:
-        guard = threading.RLock()
-        self.changed = threading.Condition(guard)
-        # Wakes only the thread of this object, which the usual heartbeat does not concern.
-        self.troubled = threading.Condition(guard)
-        self.place: Place | None = None
-        self.session: Session | None = None
-        self.watches: dict[int, Follower[Any]] = {}
-        self.is_closed = False
+        super().__init__(timeout)
         self.is_denied = False
         self.known = KnownStates()
         # Held during a move, which gives the session another id.
         self.moving = threading.Lock()
         self.numbers = itertools.count(1)
-        self.timeout = timeout
-        self.patience = Patience(timeout)
-        # Why each server does not serve, by its URL.
-        self.obstacles: dict[str, str] = {}
+        self._outdated = OutdatedNodes()
         self._servers = random.sample(servers, len(servers))
         self._last = Found(self._servers[0], 0)
         self._name = name
@@ -104,11 +92,8 @@ class Attachment:
         for server in self._servers[first:] + self._servers[:first]:
             wish = {"version": VERSION, "name": self._name, "timeoutMs": round(self.timeout * 1000)}
             sent = now()
-            answer = server.post(0, "open-session", wish, _ADMITTED_WITHIN)
-            if answer["answer"] == "session-opened" and (
-                answer["version"] < OLDEST_VERSION or "resumable" not in answer
-            ):
-                answer = refusal("NOT_READY", "the Python client needs a later build of Totemic on all nodes")
+            # A session on an outdated node holds nothing, and runs out by itself.
+            answer = self._outdated.refuse(server.url, 0, server.post(0, "open-session", wish, _ADMITTED_WITHIN))
             if answer["answer"] == "session-opened":
                 session = Session(answer["session"], sent)
                 self._settle(session, server, answer)
@@ -147,7 +132,7 @@ class Attachment:
 
     def _attend(self, session: Session) -> str:
         """Returns why the session is over."""
-        scout, search = Scout(self._servers, self._last), None
+        scout, search = Scout(self._servers, self._last, self._outdated), None
         while not self.is_closed:
             with self.changed:
                 place, states = self.place, session.needed_states()
@@ -168,7 +153,7 @@ class Attachment:
                         self.troubled.wait(min(due, deadline) - now())
                         continue
                 elif search is None:
-                    search = Search(self._servers, self._last, self.obstacles)
+                    search = Search(self._servers, self._last, self.obstacles, self._outdated)
                     scout.on_trouble()
                 elif now() < search.next_due:
                     self.troubled.wait(min(search.next_due, deadline) - now())
@@ -223,14 +208,8 @@ class Attachment:
         return answer.get("explanation") if answer["answer"] == "session-ended" else None
 
     def _resume(self, session: Session, to: Found) -> Json:
-        wish = self._resumption(session)
-        answer = to.server.post(to.node, "resume-session", wish, _ADMITTED_WITHIN)
-        # A node tells its version only when it has taken the session, and refuses the fields that it does not know.
-        if answer.get("reason") == "REFUSED" and any("retryFor" in each["redelivery"] for each in wish["consumers"]):
-            wish = self._resumption(session)
-            wish["consumers"] = [untimed(each) for each in wish["consumers"]]
-            answer = to.server.post(to.node, "resume-session", wish, _ADMITTED_WITHIN)
-        return answer
+        answer = to.server.post(to.node, "resume-session", self._resumption(session), _ADMITTED_WITHIN)
+        return self._outdated.refuse(to.server.url, to.node, answer)
 
     def _resumption(self, session: Session) -> Json:
         with self.changed:
@@ -240,7 +219,7 @@ class Attachment:
                 "epoch": session.epoch,
                 "name": self._name,
                 "states": list(session.states),
-                "locks": [{**lock._request(), "held": bool(lock.token)} for lock in session.locks.values()],
+                "locks": [{**lock.request(), "held": bool(lock.token)} for lock in session.locks.values()],
                 "consumers": [each.kept() for each in session.consumers.values()],
             }
 
@@ -291,7 +270,7 @@ class Attachment:
         if fields.get("create") and self.known.is_of_former_cluster(state):
             fields = {**fields, "create": False}
         bare_name = fields.get("create") and self.known.name_to_check(state)
-        if bare_name and place.version >= BARE_NAMES_VERSION:
+        if bare_name and knows_bare_names(place.version):
             answer = place.post("check-name", {"state": state, "bareName": bare_name}, wait)
             if answer["answer"] != "done":
                 return answer

@@ -16,17 +16,17 @@ from collections.abc import Sequence
 
 from ._attachment import Attachment
 from ._base import CALL_MAX, OVERDUE, PAUSE, Json, now, start_thread
+from ._claims import LockClaim, table_of
+from ._context import Context
 from ._errors import NotDoneError, reason_of
 from ._files import FilePath, Trust, lines_of
 from ._http import Server
-from ._lines import Lines
-from ._locks import Leader, Lock, table_of
+from ._locks import Leader, Lock
 from ._maps import Map
 from ._queues import Queue
 from ._search import NODES_OF_A_SERVER
 from ._session import Place, Session
 from ._topics import Topic
-from ._writes import Turn, Writes
 
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
 _OPEN: set[Client] = set()
@@ -39,7 +39,7 @@ def _close_at_exit() -> None:
     others = [each.name for each in threading.enumerate() if each is not threading.current_thread()]
     has_workers = not all(name.startswith("totemic-") for name in others)
     for client in list(_OPEN):
-        if "totemic-job" not in others and not (client._held and has_workers):
+        if "totemic-job" not in others and not (client._context.held and has_workers):
             # Some releases of Python 3.12 start no thread any more, which a new connection needs.
             with contextlib.suppress(RuntimeError):
                 client.close()
@@ -70,7 +70,6 @@ class Client:
     ) -> None:
         if re.search(r"""[\s,"'*]""", prefix):
             raise ValueError(f"the prefix is {prefix!r}, must have no blank, comma, quote or asterisk")
-        self._prefix = prefix + "/" if prefix[-1:].isalnum() else prefix
         variables = {} if folder else dict(os.environ)
         folder = folder or variables.get("TOTEMIC_CLIENT_FOLDER")
         servers = servers or variables.get("TOTEMIC_SERVERS")
@@ -89,16 +88,12 @@ class Client:
         self._token_read = -math.inf
         if not _TOKEN.fullmatch(self._read_token()):
             raise ValueError("give token or token_file, with a token from the nodes' --client-token-file")
-        self._timeout = timeout
-        self._held: set[Lock] = set()
-        self._turns: dict[str, Turn] = {}
-        self._lines = Lines()
         tls = Trust(ca_file).context
         self._servers = [
             Server(url if "://" in url else "http://" + url, tls, self._read_token, len(urls) == 1) for url in urls
         ]
         attachment = self._attachment = Attachment(self._servers, self.name, session_timeout)
-        self._writes = Writes(attachment)
+        self._context = Context(attachment, timeout, prefix + "/" if prefix[-1:].isalnum() else prefix)
         start_thread("session", attachment.run)
         with attachment.changed:
             attachment.changed.wait_for(lambda: attachment.session or attachment.is_denied, timeout)
@@ -115,8 +110,8 @@ class Client:
         If no node serves this client by then, the call raises `NotDoneError` about a second later.
         At its release, or the end of a `with` block, the lock raises `LockLostError` if it is no longer held.
         """
-        key = self._resolve(key)
-        if any(lock._table == "locks" and lock.name == key for lock in self._locks_of_thread()):
+        key = self._context.resolve(key)
+        if any(lock.table == "locks" and lock.name == key for lock in self._context.locks_of_thread()):
             raise RuntimeError(
                 f"this thread holds {key!r} already, and would wait for itself. With a pool of threads or asyncio,"
                 " take and release a lock within one function"
@@ -125,11 +120,13 @@ class Client:
 
     def election(self, name: str, *, value: str | None = None, timeout: float | None = None) -> Lock:
         """Waits until this client leads, and shows `value` to those who ask. It leads while `is_held` is true."""
-        lead = self._acquire({"election": self._resolve(name)}, timeout)
+        lead = self._acquire({"election": self._context.resolve(name)}, timeout)
         try:
             if value is not None:
-                deadline = now() + self._timeout
-                self._attachment.ask("publish-value", {"id": lead._number, "value": value}, deadline, lead._session)
+                deadline = now() + self._context.timeout
+                self._attachment.ask(
+                    "publish-value", {"id": lead._claim.number, "value": value}, deadline, lead._session
+                )
                 # The node answers before the cluster has the value.
                 while lead.is_held and now() < deadline and getattr(self.leader_of(name), "value", None) != value:
                     time.sleep(PAUSE / 5)
@@ -140,20 +137,22 @@ class Client:
 
     def leader_of(self, election: str) -> Leader | None:
         """None if nobody leads. The answer may be out of date when it arrives."""
-        answer = self._attachment.ask("get-leader", {"election": self._resolve(election)}, now() + self._timeout)
+        answer = self._attachment.ask(
+            "get-leader", {"election": self._context.resolve(election)}, now() + self._context.timeout
+        )
         return Leader(answer["name"], answer["token"], answer.get("value")) if "name" in answer else None
 
     def map(self, name: str) -> Map:
         """Keepers create the map at its first use."""
-        return Map(self, "map", name)
+        return Map(self._context, "map", name)
 
     def queue(self, name: str) -> Queue:
         """Keepers create the queue at its first use."""
-        return Queue(self, "queue", name)
+        return Queue(self._context, "queue", name)
 
     def topic(self, name: str) -> Topic:
         """Keepers create the topic at its first use."""
-        return Topic(self, "topic", name)
+        return Topic(self._context, "topic", name)
 
     def close(self) -> None:
         """Ends the session, and with it all ephemeral entries. Close consumers and release locks first."""
@@ -169,17 +168,21 @@ class Client:
     def _end_writes(self) -> bool:
         """Refuses further writes, and waits for those under locks. Returns whether none of these can still be made."""
         with self._attachment.changed:
-            self._writes.is_closed = True
+            self._context.writes.is_closed = True
             session = self._attachment.session
-            locks = [lock for lock in session.locks.values() if self._writes.bind_to(lock)] if session else []
-        return not locks or (not self._writes.is_interrupted() and all(map(self._writes.await_term, locks)))
+            locks = [lock for lock in session.locks.values() if self._context.writes.bind_to(lock)] if session else []
+        return not locks or (
+            not self._context.writes.is_interrupted() and all(map(self._context.writes.await_term, locks))
+        )
 
     def _end_session(self, is_settled: bool) -> None:
         attachment = self._attachment
         with attachment.changed:
             session, place = attachment.session, attachment.place
             states = list(session.states) if session else []
-            is_in_use = any(lock.is_held and lock._thread is not threading.current_thread() for lock in self._held)
+            is_in_use = any(
+                lock.remaining() > 0 and lock.thread is not threading.current_thread() for lock in self._context.held
+            )
             if session is not None:
                 session.lose(states)
             is_closed, attachment.is_closed = attachment.is_closed, True
@@ -215,52 +218,30 @@ class Client:
     def __exit__(self, *error: object) -> None:
         self.close()
 
-    def _resolve(self, name: str) -> str:
-        """A name that has the prefix already stays as it is, and ../common/rates means common/rates."""
-        name = str(name) if isinstance(name, int) and not isinstance(name, bool) else name
-        if not self._prefix or not name or name.startswith(self._prefix):
-            return name
-        return name.removeprefix("../") if name.startswith("../") else self._prefix + name
-
-    def _bare_name_of(self, name: str) -> str:
-        """How the application writes this name of the cluster; empty if the client has no prefix."""
-        if not self._prefix:
-            return ""
-        return name.removeprefix(self._prefix) if name.startswith(self._prefix) else "../" + name
-
     def _acquire(self, wish: Json, timeout: float | None) -> Lock:
         give_up = math.inf if timeout is None else now() + timeout
         while True:
             session, attached = self._attachment.attach(
-                table_of(wish), True, give_up + self._timeout, give_up + OVERDUE
+                table_of(wish), True, give_up + self._context.timeout, give_up + OVERDUE
             )
-            lock = Lock(self, session, wish, give_up)
+            claim = LockClaim(next(self._attachment.numbers), wish, give_up)
+            lock = Lock(self._context, session, claim)
             with self._attachment.changed:
-                if session.states.get(lock._table) is not attached:
+                if session.states.get(claim.table) is not attached:
                     continue
-                session.locks[lock._number] = lock
+                session.locks[claim.number] = claim
             try:
                 if lock._await_grant():
                     with self._attachment.changed:
-                        self._held.add(lock)
+                        self._context.held.add(claim)
                     return lock
             except BaseException:
                 lock._release()
                 raise
             lock._release()
-            if now() >= give_up + (self._timeout if self._attachment.serving_place() else OVERDUE):
-                raise self._attachment.failure(reason_of(lock._refusal) if lock._refusal else None)
+            if now() >= give_up + (self._context.timeout if self._attachment.serving_place() else OVERDUE):
+                raise self._attachment.failure(reason_of(claim.refusal) if claim.refusal else None)
             time.sleep(PAUSE)
-
-    def _locks_of_thread(self) -> list[Lock]:
-        self._attachment.check_process()
-        with self._attachment.changed:
-            return [lock for lock in self._held if lock._thread is threading.current_thread()]
-
-    def _turn_of(self, state: str) -> Turn:
-        self._attachment.check_process()
-        with self._attachment.changed:
-            return self._turns.setdefault(state, Turn())
 
     def _read_token(self) -> str:
         """The file is read again each second, so that a token can be replaced while the client runs."""

@@ -10,15 +10,14 @@ import math
 import threading
 import time
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from ._base import CALL_MAX, LOG, OVERDUE, Json, now, start_thread
+from ._claims import JobClaim
 from ._errors import NotDoneError, RejectJobError, is_passing
-from ._session import Session
+from ._session import Enrolment
+from ._states import State
 from ._values import from_wire
-
-if TYPE_CHECKING:
-    from ._queues import Queue
 
 # A consumer waits so long for more jobs, before it leaves the waiting to the heartbeats.
 _RESTS_AFTER_MS = 250
@@ -36,37 +35,18 @@ class Job:
     attempt: int
     token: str
     _enrolment: Enrolment = field(repr=False)
-    _is_taken: bool = field(default=False, repr=False)
+    _claim: JobClaim = field(repr=False)
 
     @property
     def is_lost(self) -> bool:
         """Whether another consumer may get the job, so that the handler should stop."""
-        return self._is_taken or self._enrolment.is_over()
-
-
-@dataclass(eq=False)
-class Enrolment:
-    """A consumer in one session."""
-
-    session: Session
-    state: str
-    fields: Json
-    after: int = 0
-    is_due: bool = False
-    jobs: dict[int, Job] = field(default_factory=dict)
-
-    def is_over(self) -> bool:
-        return self.session.consumers.get(self.fields["consumer"]) is not self
-
-    def kept(self) -> Json:
-        jobs = [{"number": number, "id": job.id, "token": job.token} for number, job in self.jobs.items()]
-        return {**self.fields, "after": self.after, "jobs": jobs}
+        return self._claim.is_taken or self._enrolment.is_over()
 
 
 class Consumer:
     """Takes jobs until it is closed. A claim lasts for as long as the session does."""
 
-    def __init__(self, queue: Queue, handler: Callable[[Job], object], slots: int, policy: Json) -> None:
+    def __init__(self, queue: State, handler: Callable[[Job], object], slots: int, policy: Json) -> None:
         self._queue = queue
         self._attachment = queue._attachment
         self._handler = handler
@@ -166,12 +146,12 @@ class Consumer:
     def _on_news(self, enrolment: Enrolment, news: Json) -> None:
         enrolment.after = news["last"]
         for each in news["jobs"]:
-            job = Job(each["id"], each["value"], each["attempt"], each["token"], enrolment)
-            enrolment.jobs[each["number"]] = job
+            claim = enrolment.jobs[each["number"]] = JobClaim(each["id"], each["token"])
+            job = Job(claim.id, each["value"], each["attempt"], claim.token, enrolment, claim)
             self._begin(job, each["number"])
         for number in news["lost"]:
             if number in enrolment.jobs:
-                enrolment.jobs[number]._is_taken = True
+                enrolment.jobs[number].is_taken = True
 
     def _begin(self, job: Job, number: int) -> None:
         self._handlers.add(start_thread("job", lambda: self._work(job, number)))

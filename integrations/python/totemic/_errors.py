@@ -4,12 +4,8 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from ._base import Json
-
-if TYPE_CHECKING:
-    from ._values import Entry
+from ._values import Entry
 
 PASSING = ("UNKNOWN", "NOT_READY", "NOT_QUORATE", "FORGOTTEN")
 

@@ -5,51 +5,15 @@
 from __future__ import annotations
 
 import math
-import random
 import time
-from typing import TYPE_CHECKING
 
 from ._base import LOG, OVERDUE, PAUSE, Json, now, start_thread
 from ._errors import reason_of
-from ._session import MANY_CONSUMERS_VERSION, Place
-
-if TYPE_CHECKING:
-    from ._attachment import Attachment
+from ._session import Place
+from ._standing import Standing
 
 _WAIT = 0.5
 _CONSUMERS_MAX = 256
-_CONSUMERS_OF_OLDER_NODES_MAX = 32
-_SILENCES_APART = 15.0
-_RING_CHANGE = 1.0
-
-
-class Patience:
-    """How late an answer may be before the client looks for another node."""
-
-    def __init__(self, session_timeout: float) -> None:
-        self._session_timeout = session_timeout
-        self._round_trip = 0.0
-        self._silences = 0
-        self._silent_at = -math.inf
-
-    def on_round_trip(self, took: float) -> None:
-        self._round_trip = max(self._round_trip / 2, took)
-
-    def on_silence(self) -> None:
-        self._silences = self._recent_silences() + 1
-        self._silent_at = now()
-
-    def _recent_silences(self) -> int:
-        return self._silences if now() - self._silent_at < _SILENCES_APART else 0
-
-    def with_answer(self) -> float:
-        """If one node after another is late, all are probably overloaded, and each move would add to that."""
-        of_nodes = min(self._session_timeout / 3, max(0, self._recent_silences() - 1) * OVERDUE)
-        return of_nodes + min(max(OVERDUE, 2 * self._round_trip), 2 * OVERDUE)
-
-    def with_ring(self) -> float:
-        """A change of the ring stops all nodes for a moment, so a search would only cost them handshakes."""
-        return min(_RING_CHANGE, self._session_timeout / 10) * random.uniform(1, 1.5)
 
 
 class Heartbeats:
@@ -65,8 +29,8 @@ class Heartbeats:
     leaving, a state or session lost    end           at once
     """
 
-    def __init__(self, attachment: Attachment, place: Place) -> None:
-        self._attachment = attachment
+    def __init__(self, standing: Standing, place: Place) -> None:
+        self._standing = standing
         self._place = place
         self._is_releasing = False
         self._is_lease_due = True
@@ -76,40 +40,39 @@ class Heartbeats:
         start_thread("heartbeats", self._run)
 
     def _run(self) -> None:
-        attachment, place = self._attachment, self._place
+        standing, place = self._standing, self._place
         try:
-            while attachment.place is place and not (place.must_leave or attachment.is_closed):
+            while standing.place is place and not (place.must_leave or standing.is_closed):
                 pause = self._beat()
                 if place.sender is not self:
                     return
                 time.sleep(pause)
         except Exception:
             LOG.exception("The client gives up its session")
-            with attachment.changed:
+            with standing.changed:
                 place.ended_because = "the client has failed"
-                attachment.troubled.notify()
+                standing.troubled.notify()
 
     def _beat(self) -> float:
         """Returns the pause before the next heartbeat."""
-        attachment, place = self._attachment, self._place
+        standing, place = self._standing, self._place
         wait = 0 if self._is_lease_due else _WAIT
-        most = _CONSUMERS_MAX if place.version >= MANY_CONSUMERS_VERSION else _CONSUMERS_OF_OLDER_NODES_MAX
-        with attachment.changed:
+        with standing.changed:
             # One too many is listed until the node has refused it.
-            consumers = list(place.session.consumers)[:most]
+            consumers = list(place.session.consumers)[:_CONSUMERS_MAX]
             sent = now()
             if not self._is_repeating:
-                place.answer_due = sent + wait + attachment.patience.with_answer()
+                place.answer_due = sent + wait + standing.patience.with_answer()
             answers = place.answers
         fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
         # Giving a heartbeat up would close its connection, and a node that is late has no time for another handshake.
-        answer = place.post("heartbeat", fields, attachment.timeout)
-        with attachment.changed:
+        answer = place.post("heartbeat", fields, standing.timeout)
+        with standing.changed:
             is_replaced = answer.get("code") == "HEARTBEAT_REPLACED"
             if is_replaced and place.repeated >= sent and not self._is_repeating:
                 # Another heartbeat now would replace the repeated one in turn.
-                attachment.changed.wait_for(lambda: place.answers != answers, OVERDUE)
-            if attachment.place is not place or place.answers != answers:
+                standing.changed.wait_for(lambda: place.answers != answers, OVERDUE)
+            if standing.place is not place or place.answers != answers:
                 return 0
             if (self._is_repeating and answer["answer"] != "status") or is_replaced:
                 return 0
@@ -117,31 +80,31 @@ class Heartbeats:
             self._is_lease_due = now() >= place.answer_due or answer["answer"] != "status"
             place.answer_due = now() + OVERDUE
             place.has_failed = answer.get("reason") == "UNKNOWN"
-            attachment.changed.notify_all()
+            standing.changed.notify_all()
             if answer["answer"] != "status":
                 self._on_failure(answer)
                 return 2 * PAUSE
-            attachment.patience.on_round_trip(now() - sent - wait)
+            standing.patience.on_round_trip(now() - sent - wait)
             was_serving = place.is_serving
             self._judge(answer, sent)
             self._on_status(answer, sent)
             if place.must_leave or place.search_due < math.inf:
-                attachment.troubled.notify()
-            # A node of any build may answer at once while it does not serve.
+                standing.troubled.notify()
+            # A node may answer at once while it does not serve.
             return 0 if place.is_serving or was_serving else max(0, sent + PAUSE - now())
 
     def _on_failure(self, answer: Json) -> None:
         place = self._place
-        self._attachment.obstacles[place.server.url] = reason_of(answer)
+        self._standing.obstacles[place.server.url] = reason_of(answer)
         place.is_serving, place.search_due = False, now()
         # A balancer would pass one new connection after another to the other nodes. A search asks this node too.
         place.must_leave = answer["answer"] == "session-ended" or place.server.connections.may_be_balanced()
         if answer["answer"] == "session-ended":
             place.ended_because = answer.get("explanation")
-        self._attachment.troubled.notify()
+        self._standing.troubled.notify()
 
     def _judge(self, status: Json, sent: float) -> None:
-        attachment, place = self._attachment, self._place
+        standing, place = self._standing, self._place
         has_left = status["leaving"] and not status.get("draining")
         place.is_serving = status["serving"] and not has_left
         place.must_leave = has_left or bool(status.get("lost"))
@@ -149,27 +112,27 @@ class Heartbeats:
         if place.is_serving:
             place.session.contact = sent
         if status["leaving"]:
-            attachment.obstacles[place.server.url] = f"node {place.node} is leaving"
+            standing.obstacles[place.server.url] = f"node {place.node} is leaving"
             place.search_due = now()
         elif not status["serving"]:
-            attachment.obstacles[place.server.url] = f"node {place.node} has no quorum"
-            place.search_due = min(place.search_due, now() + attachment.patience.with_ring())
+            standing.obstacles[place.server.url] = f"node {place.node} has no quorum"
+            place.search_due = min(place.search_due, now() + standing.patience.with_ring())
         else:
-            attachment.obstacles.clear()
+            standing.obstacles.clear()
             place.search_due = math.inf
 
     def _on_status(self, status: Json, sent: float) -> None:
         place, session = self._place, self._place.session
         for each in status["locks"]:
             if each["id"] in session.locks:
-                session.locks[each["id"]]._on_answer(each, sent)
+                session.locks[each["id"]].on_answer(each, sent)
         unwanted = [each["id"] for each in status["locks"] if each["id"] not in session.locks]
         if unwanted and not self._is_releasing:
             self._is_releasing = True
             start_thread("release", lambda: self._release(unwanted))
         changed = {each["id"] for each in status["changes"]}
-        for number, watch in self._attachment.watches.items():
-            watch._is_stale |= number in changed or status["number"] != place.last_status + 1
+        for number in self._standing.stale_watches:
+            self._standing.stale_watches[number] |= number in changed or status["number"] != place.last_status + 1
         for number, enrolment in session.consumers.items():
             enrolment.is_due |= number in status.get("consumers", [])
         place.last_status = status["number"]

@@ -4,45 +4,34 @@
 
 from __future__ import annotations
 
-import math
 import sys
-import threading
 from dataclasses import dataclass
-from typing import TYPE_CHECKING
 
-from ._base import LOG, OVERDUE, Json, now, start_thread
+from ._base import LOG, OVERDUE, now, start_thread
+from ._claims import LockClaim
+from ._context import Context
 from ._errors import BusyError, LockLostError, NotDoneError, checked, is_passing, reason_of
 from ._session import Session
-
-if TYPE_CHECKING:
-    from ._client import Client
 
 
 class Lock:
     """A lock, or the lead of an election. `Client.lock` and `Client.election` return it once it is held."""
 
-    def __init__(self, client: Client, session: Session, wish: Json, give_up: float) -> None:
-        self.name: str = wish.get("key", wish.get("election"))
-        self.token = ""
-        """The fencing token. It sorts after those of all earlier holders."""
-        self._client = client
+    def __init__(self, context: Context, session: Session, claim: LockClaim) -> None:
+        self.name = claim.name
+        self._context = context
         self._session = session
-        self._wish = wish
-        self._table = table_of(wish)
-        self._give_up = give_up
-        self._number = next(client._attachment.numbers)
-        self._thread = threading.current_thread()
-        self._until = -math.inf
-        self._is_lost: bool = False
-        self._is_released = False
-        self._is_downgraded = False
-        self._refusal: Json | None = None
+        self._claim = claim
+
+    @property
+    def token(self) -> str:
+        """The fencing token. It sorts after those of all earlier holders."""
+        return self._claim.token
 
     @property
     def remaining(self) -> float:
         """The seconds for which the lock is certainly held, even if no node is heard again."""
-        is_over = self._is_lost or self._is_released or self._client._attachment.is_inherited()
-        return 0.0 if is_over else max(0.0, self._until - now())
+        return 0.0 if self._context.attachment.is_inherited() else self._claim.remaining()
 
     @property
     def is_held(self) -> bool:
@@ -57,17 +46,17 @@ class Lock:
     def downgrade(self) -> None:
         """Turns this into a shared lock with a new token, after the writes that any thread has called under it."""
         self.check()
-        client = self._client
-        if not client._writes.await_term(self):
+        context = self._context
+        if not context.writes.await_term(self._claim):
             raise NotDoneError(
                 f"{self.name!r} stays exclusive, because a write with an unknown outcome may still be made"
             )
         # A move still names the request as it was made, or the next node would take it for another one.
-        self._is_downgraded = True
-        answer = client._attachment.ask("downgrade", {"id": self._number}, now() + client._timeout, self._session)
-        with client._attachment.changed:
+        self._claim.is_downgraded = True
+        answer = context.attachment.ask("downgrade", {"id": self._claim.number}, now() + context.timeout, self._session)
+        with context.attachment.changed:
             # The lease comes with the next heartbeat, since the client may have left the node of this answer.
-            self.token = max(self.token, answer.get("token") or "")
+            self._claim.token = max(self.token, answer.get("token") or "")
 
     def release(self) -> None:
         """Lets the lock pass on, after the writes that any thread has called while it was held. Stop using it first.
@@ -77,20 +66,20 @@ class Lock:
         self._end(sys.exc_info()[1])
 
     def _end(self, error: object) -> None:
-        if self._client._attachment.is_inherited():
+        if self._context.attachment.is_inherited():
             return
         try:
-            if error is None and "key" in self._wish and self in self._client._held:
+            if error is None and "key" in self._claim.wish and self._claim in self._context.held:
                 self.check()
         finally:
             self._release()
 
     def _release(self) -> None:
-        attachment, writes = self._client._attachment, self._client._writes
+        attachment, writes = self._context.attachment, self._context.writes
         with attachment.changed:
-            self._is_released = True
-            self._client._held.discard(self)
-            would_deadlock = writes.bind_to(self) and writes.is_interrupted()
+            self._claim.is_released = True
+            self._context.held.discard(self._claim)
+            would_deadlock = writes.bind_to(self._claim) and writes.is_interrupted()
         if would_deadlock:
             start_thread("release", self._pass_on)
             return
@@ -103,16 +92,16 @@ class Lock:
 
     def _pass_on(self) -> None:
         """The lease is renewed during the wait, because the lock is still in its session."""
-        attachment = self._client._attachment
-        if not self._client._writes.await_term(self):
+        attachment = self._context.attachment
+        if not self._context.writes.await_term(self._claim):
             LOG.warning("Releasing %r, although a write with an unknown outcome may still be made", self.name)
         with attachment.changed:
-            self._is_lost = True
-            self._client._writes.forget_settled()
-            place = attachment.serving_place() if self._session.locks.pop(self._number, None) else None
+            self._claim.is_lost = True
+            self._context.writes.forget_settled()
+            place = attachment.serving_place() if self._session.locks.pop(self._claim.number, None) else None
         if place is not None:
             # If this fails or is left out, the next heartbeat lists the lock, and the release is repeated.
-            place.post("release", {"session": place.id, "id": self._number}, OVERDUE)
+            place.post("release", {"session": place.id, "id": self._claim.number}, OVERDUE)
 
     def __enter__(self) -> Lock:
         return self
@@ -120,44 +109,26 @@ class Lock:
     def __exit__(self, kind: object, error: object, trace: object) -> None:
         self._end(error)
 
-    def _request(self) -> Json:
-        request = {**self._wish, "id": self._number}
-        if math.isfinite(self._give_up) and not self.token:
-            request["timeoutMs"] = max(0, round((self._give_up - now()) * 1000))
-        return request
-
-    def _on_answer(self, answer: Json, sent: float) -> None:
-        if answer["state"] == "GRANTED" and (self._is_downgraded or self.token in ("", answer["token"])):
-            self.token = max(self.token, answer["token"])
-            if answer["leaseMs"] > 0:
-                self._until = max(self._until, sent + answer["leaseMs"] / 1000)
-        elif answer["state"] != "WAITING":
-            self._is_lost = True
-            self._refusal = answer
-
     def _await_grant(self) -> bool:
         """False if the request was lost, or could not be served, and may be made anew."""
-        attachment = self._client._attachment
-        for place in attachment.places(self._give_up + self._client._timeout, self._session, self._give_up + OVERDUE):
+        attachment = self._context.attachment
+        give_up = self._claim.give_up
+        for place in attachment.places(give_up + self._context.timeout, self._session, give_up + OVERDUE):
             sent = now()
-            answer = place.post("acquire", {**self._request(), "session": place.id, "waitMs": 1000}, 1)
+            answer = place.post("acquire", {**self._claim.request(), "session": place.id, "waitMs": 1000}, 1)
             with attachment.changed:
                 if answer["answer"] == "lock" and place is attachment.place:
-                    self._on_answer(answer, sent)
-                if self._is_lost or self.is_held:
+                    self._claim.on_answer(answer, sent)
+                if self._claim.is_lost or self.is_held:
                     break
             if not is_passing(answer):
                 checked(answer)
-        state = self._refusal and self._refusal["state"]
+        state = self._claim.refusal and self._claim.refusal["state"]
         if state == "BUSY":
             raise BusyError(f"others have held {self.name!r} for the whole wait", code="BUSY")
-        if self._refusal and state == "FULL":
-            raise NotDoneError(reason_of(self._refusal), "FULL")
+        if self._claim.refusal and state == "FULL":
+            raise NotDoneError(reason_of(self._claim.refusal), "FULL")
         return self.is_held
-
-
-def table_of(wish: Json) -> str:
-    return "locks" if "key" in wish else "election/" + str(wish["election"])
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,6 @@ from ._base import Json, now, require
 from ._changes import Change
 from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError
 from ._locks import Lock
-from ._session import RESERVE_VERSION
 from ._states import State
 from ._values import Entry, entry_of, from_wire, to_wire
 from ._watches import NO_VERSION, Watch
@@ -29,8 +28,9 @@ _SLOW_FUNCTION = 0.02
 _ANY_ENTRY = Entry(None, "")
 
 
+# Mixed with 0.6: it keeps the lifetime only with this action.
 def _keeping_lifetime(change: Json) -> Json:
-    """Names what a put with a version and without a lifetime means, which a node of release 0.6 does not know."""
+    """Names what a put with a version and without a lifetime means."""
     if "ifVersion" not in change or "action" in change or "ttlSeconds" in change or change["ephemeral"]:
         return change
     return {**change, "action": "PUT_KEEPING_LIFETIME"}
@@ -117,7 +117,7 @@ class Map(State):
         self._attachment.check_process()
         deadline = self._deadline()
         name = (self._path, json.dumps(to_wire(key)))
-        with self._client._lines.wait_in(name, deadline) as line, contextlib.ExitStack() as turn:
+        with self._context.lines.wait_in(name, deadline) as line, contextlib.ExitStack() as turn:
             if line is None:
                 raise NotDoneError("the earlier functions on this key have not ended within the timeout")
             current = self.entry(key)
@@ -148,9 +148,9 @@ class Map(State):
         """Yields the entry when its other writers give way, or without that after half of the time that is left."""
         halfway = (now() + deadline) / 2
         # A session has one reservation in a map.
-        with self._client._lines.wait_in(self._path, halfway) as line:
+        with self._context.lines.wait_in(self._path, halfway) as line:
             place, found = self._attachment.place, None
-            if line and place and place.version >= RESERVE_VERSION:
+            if line and place:
                 fields = {"map": self.name, "key": to_wire(key), "turnMs": round(turn * 1000)}
                 with contextlib.suppress(NotDoneError):
                     found = self._attachment.ask("reserve", fields, halfway, place.session)
@@ -186,7 +186,7 @@ class Map(State):
 
     def watch(self, prefix: str | None = None) -> Watch:
         """Follows all entries, or those whose keys are strings with this prefix."""
-        return Watch(self, prefix)
+        return Watch(self, prefix, self._scan)
 
     def _settle(self, astray: Write, write: Write) -> None:
         self._make(write, "write", {"changes": []})

@@ -9,23 +9,19 @@ import math
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 from uuid import uuid4
 
 from ._base import Json, require
-from ._consumers import NOT_RUN, Consumer
-from ._errors import NotDoneError
-from ._session import RETRY_TIME_VERSION
+from ._consumers import NOT_RUN, Consumer, Job
 from ._states import State
 from ._values import from_wire, to_wire
 from ._writes import Write
 
-if TYPE_CHECKING:
-    from ._consumers import Job
-
 _RETRY_PAUSE_MAX = 60
 _INT_MAX = 2**31 - 1
-# These pauses fill a day. They are the default of a node too, but a node of an earlier release has another one.
+# These pauses fill a day, and are the default of a node too.
+# Mixed with 0.6: it has another default, so the client sends these rules even if the caller names none.
 _DEFAULT_RULES = {"ackWait": _INT_MAX, "maxAttempts": 154, "firstBackoff": 1, "maxBackoff": 600}
 
 
@@ -124,21 +120,7 @@ class Queue(State):
         require(callable(handler), "handler", handler, "a function")
         if inspect.iscoroutinefunction(handler):
             raise TypeError(NOT_RUN)
-        policy = _redelivery(max_attempts, retry_for)
-        if retry_for is not None:
-            self._check_retry_time()
-        return Consumer(self, handler, slots, policy)
-
-    def _check_retry_time(self) -> None:
-        place = next(self._attachment.places(self._deadline()), None)
-        if place is None:
-            raise self._attachment.failure(None)
-        if place.version < RETRY_TIME_VERSION:
-            raise NotDoneError(
-                f"retry_for needs version {RETRY_TIME_VERSION} of the client protocol, but node {place.node} has"
-                f" version {place.version}: upgrade the nodes, or use max_attempts",
-                "REFUSED",
-            )
+        return Consumer(self, handler, slots, _redelivery(max_attempts, retry_for))
 
     def _settle(self, astray: Write, write: Write) -> None:
         self._make(write, "cancel-job", {"id": str(uuid4())})
@@ -153,10 +135,5 @@ def _redelivery(max_attempts: int | None, retry_for: float | None) -> Json:
             raise ValueError("retry_for takes the place of max_attempts: give only one of the two")
         if not 0 < retry_for <= _INT_MAX:
             raise ValueError(f"retry_for is {retry_for}, must be more than 0 and at most {_INT_MAX} seconds")
-        policy["retryFor"] = left = math.ceil(retry_for)
-        # While the cluster has an older node, only the attempts count. So their pauses must fill the same time.
-        attempts = pause = 1
-        while left > 0 and pause < _RETRY_PAUSE_MAX:
-            attempts, left, pause = attempts + 1, left - pause, 2 * pause
-        policy["maxAttempts"] = attempts + math.ceil(max(0, left) / _RETRY_PAUSE_MAX)
+        policy["retryFor"] = math.ceil(retry_for)
     return policy if max_attempts is None else {**policy, "maxAttempts": max_attempts}

@@ -12,6 +12,7 @@ from ._base import OVERDUE, Json, now
 from ._errors import reason_of
 from ._http import Server
 from ._session import Place
+from ._versions import OUTDATED, OutdatedNodes
 
 # One server may stand for so many nodes.
 NODES_OF_A_SERVER = 3
@@ -37,11 +38,15 @@ class Found:
     node: int
 
 
-def _check(server: Server, states: list[str], present_node: int, is_choosy: bool, limit: float) -> Found | str:
+def _check(
+    server: Server, states: list[str], present_node: int, is_choosy: bool, limit: float, outdated: OutdatedNodes
+) -> Found | str:
     """The node behind the server, or why it will not do."""
     answer: Json = server.post(0, "check-states", {"states": states}, limit)
     if answer["answer"] != "checked":
         return reason_of(answer)
+    if answer["node"] in outdated:
+        return f"{server.url} {OUTDATED}"
     if is_choosy and (answer["absent"] or answer["unserved"]):
         return f"{server.url} does not serve {answer['absent'] + answer['unserved']}"
     if answer.get("full") and answer["node"] != present_node:
@@ -52,7 +57,8 @@ def _check(server: Server, states: list[str], present_node: int, is_choosy: bool
 class Search:
     """Asks the servers in turn, beginning after that of a node which is in trouble."""
 
-    def __init__(self, servers: list[Server], last: Found, obstacles: dict[str, str]) -> None:
+    def __init__(self, servers: list[Server], last: Found, obstacles: dict[str, str], outdated: OutdatedNodes) -> None:
+        self._outdated = outdated
         self._servers = servers
         self._last = last
         self._obstacles = obstacles
@@ -64,7 +70,8 @@ class Search:
         self._asked += 1
         server = self._servers[(self._servers.index(self._last.server) + self._asked) % len(self._servers)]
         searched = now() - self._began
-        found = _check(server, states, self._last.node, searched < _CHOOSY_FOR, min(_ANSWERED_WITHIN, deadline - now()))
+        limit = min(_ANSWERED_WITHIN, deadline - now())
+        found = _check(server, states, self._last.node, searched < _CHOOSY_FOR, limit, self._outdated)
         if self._asked % max(NODES_OF_A_SERVER, len(self._servers)) == 0:
             self.next_due = now() + random.uniform(0.2, 0.4) * (1 if searched < _URGENT_FOR else 3)
         if isinstance(found, Found):
@@ -80,7 +87,8 @@ class Scout:
     spread out again after their nodes were restarted.
     """
 
-    def __init__(self, servers: list[Server], home: Found) -> None:
+    def __init__(self, servers: list[Server], home: Found, outdated: OutdatedNodes) -> None:
+        self._outdated = outdated
         self._servers = servers
         self._home = home
         self._looked = -math.inf
@@ -97,7 +105,7 @@ class Scout:
         lacking = self._lacking(place)
         others = [server for server in self._servers if server is not place.server] or self._servers
         server = random.choice(others) if lacking else self._home.server
-        found = _check(server, lacking or states, place.node, True, OVERDUE)
+        found = _check(server, lacking or states, place.node, True, OVERDUE, self._outdated)
         self._looked = now()
         self.on_trouble()
         if not isinstance(found, Found):

@@ -7,26 +7,16 @@ from __future__ import annotations
 import math
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
 
 from ._base import CALL_MAX, OVERDUE, Json, now
+from ._claims import JobClaim, LockClaim
 from ._http import Server
-
-if TYPE_CHECKING:
-    from ._consumers import Enrolment
-    from ._locks import Lock
-
-VERSION = 9
-OLDEST_VERSION = 7
-RETRY_TIME_VERSION = 8
-RESERVE_VERSION = 8
-MANY_CONSUMERS_VERSION = 8
-BARE_NAMES_VERSION = 9
+from ._versions import knows_bare_names
 
 
 @dataclass(eq=False)
 class Session:
-    """All that the cluster holds for a client. It is read and changed only under `Attachment.changed`."""
+    """All that the cluster holds for a client. It is read and changed only under `Standing.changed`."""
 
     id: str
     contact: float
@@ -34,21 +24,40 @@ class Session:
     is_over: bool = False
     # Each with an object that tells one attachment from a later one.
     states: dict[str, object] = field(default_factory=dict)
-    locks: dict[int, Lock] = field(default_factory=dict)
+    locks: dict[int, LockClaim] = field(default_factory=dict)
     consumers: dict[int, Enrolment] = field(default_factory=dict)
 
     def needed_states(self) -> list[str]:
         """The states that a node must serve for this session. A table without a lock is opened when it is needed."""
-        tables = {lock._table for lock in self.locks.values()}
+        tables = {lock.table for lock in self.locks.values()}
         return [state for state in self.states if state in tables or state.startswith(("map/", "queue/", "topic/"))]
 
     def lose(self, states: Sequence[str]) -> None:
         for state in states:
             self.states.pop(state, None)
         for lock in self.locks.values():
-            lock._is_lost |= lock._table in states
-        self.locks = {number: lock for number, lock in self.locks.items() if lock._table not in states}
+            lock.is_lost |= lock.table in states
+        self.locks = {number: lock for number, lock in self.locks.items() if lock.table not in states}
         self.consumers = {number: each for number, each in self.consumers.items() if each.state not in states}
+
+
+@dataclass(eq=False)
+class Enrolment:
+    """A consumer in one session."""
+
+    session: Session
+    state: str
+    fields: Json
+    after: int = 0
+    is_due: bool = False
+    jobs: dict[int, JobClaim] = field(default_factory=dict)
+
+    def is_over(self) -> bool:
+        return self.session.consumers.get(self.fields["consumer"]) is not self
+
+    def kept(self) -> Json:
+        jobs = [{"number": number, "id": job.id, "token": job.token} for number, job in self.jobs.items()]
+        return {**self.fields, "after": self.after, "jobs": jobs}
 
 
 @dataclass(eq=False)
@@ -61,7 +70,7 @@ class Place:
     node: int
     version: int
     last_status: int = 0
-    # The heartbeats set the following fields, under `Attachment.changed`.
+    # The heartbeats set the following fields, under `Standing.changed`.
     is_serving: bool = True
     # Whether the connection of the last heartbeat has broken.
     has_failed: bool = False
@@ -89,16 +98,7 @@ class Place:
         return self.is_serving and now() < self.answer_due
 
     def post(self, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
-        if name == "consume" and self.version < RETRY_TIME_VERSION:
-            fields = untimed(fields)
-        if "fence" in fields and self.version < BARE_NAMES_VERSION:
+        # Mixed with 0.6: it refuses the bare name of a fence.
+        if "fence" in fields and not knows_bare_names(self.version):
             fields = {**fields, "fence": {key: each for key, each in fields["fence"].items() if key != "bareName"}}
         return self.server.post(self.node, name, fields, wait + OVERDUE)
-
-
-def untimed(consumer: Json) -> Json:
-    """A running consumer that comes to an older node goes by its attempts, which fill the same time."""
-    return {
-        **consumer,
-        "redelivery": {name: each for name, each in consumer["redelivery"].items() if name != "retryFor"},
-    }

@@ -4,27 +4,23 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from ._attachment import Attachment
 from ._base import OVERDUE, Json, now
+from ._context import Context
 from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of, refusal
 from ._known import LACKING
 from ._writes import Request, Write
 
-if TYPE_CHECKING:
-    from ._client import Client
-
 
 class State:
-    def __init__(self, client: Client, kind: str, name: str) -> None:
-        self.name = client._resolve(name)
-        self._client = client
-        self._attachment: Attachment = client._attachment
+    def __init__(self, context: Context, kind: str, name: str) -> None:
+        self.name = context.resolve(name)
+        self._context = context
+        self._attachment: Attachment = context.attachment
         self._kind = kind
         self._path: str = f"{kind}/{self.name}"
         self._has_existed = False
-        if self.name == client._prefix + str(name) and client._prefix:
+        if self.name == context.prefix + str(name) and context.prefix:
             self._attachment.known.on_bare_name(self._path, str(name))
         else:
             self._attachment.known.on_name_right(self._path)
@@ -70,7 +66,7 @@ class State:
         self._on_exists()
 
     def _deadline(self) -> float:
-        return now() + self._client._timeout
+        return now() + self._context.timeout
 
     def _ask(self, name: str, fields: Json) -> Json:
         return self._attachment.ask(name, fields, self._deadline(), state=self._path)
@@ -88,25 +84,25 @@ class State:
         raise NotImplementedError
 
     def _write(self, name: str, fields: Json) -> Json:
-        client = self._client
+        context = self._context
         self._attachment.check_process()
-        if "fence" in fields and (bare_name := client._bare_name_of(fields["fence"]["name"])):
+        if "fence" in fields and (bare_name := context.bare_name_of(fields["fence"]["name"])):
             # Java of release 0.6 may have stored the fence of this lock under that name.
             fields = {**fields, "fence": {**fields["fence"], "bareName": bare_name}}
-        write = Write(self, self._deadline())
+        write = Write(self._path, self._settle, self._deadline())
         try:
             # No release may come between the look at the locks and the note of the write.
             with self._attachment.changed:
-                write.terms, write.locks = list(client._held), client._locks_of_thread()
-                client._writes.begin(write)
+                write.terms, write.locks = list(context.held), context.locks_of_thread()
+                context.writes.begin(write)
             return self._make(write, name, fields)
         finally:
-            client._writes.end(write)
+            context.writes.end(write)
 
     def _make(self, write: Write, name: str, fields: Json) -> Json:
         """Makes a write once. A request lets the state forget all earlier answers, so only one may be under way."""
         write.check_locks()
-        turn = self._client._turn_of(self._path)
+        turn = self._context.turn_of(self._path)
         if not turn.guard.acquire(timeout=max(0, write.deadline - now())):
             raise NotDoneError(f"an earlier write to {self._path} has not ended")
         is_nested = turn.is_taken
@@ -116,7 +112,7 @@ class State:
             turn.is_taken = True
             while (answer := self._try_to_write(write, name, {self._kind: self.name, **fields})) is None:
                 pass
-            self._client._writes.on_answered(write)
+            self._context.writes.on_answered(write)
             return answer
         finally:
             turn.is_taken = is_nested
@@ -135,7 +131,7 @@ class State:
         answer = refusal("NOT_READY", "")
         may_be_made = False
         for place in self._attachment.places(write.deadline, request.session):
-            if not self._is_attached(request) or any(lock._is_lost for lock in write.locks):
+            if not self._is_attached(request) or any(lock.is_lost for lock in write.locks):
                 break
             once = {"number": request.number, "underLock": bool(write.locks)}
             # This is set first, because a signal may end the call while it waits for the answer.

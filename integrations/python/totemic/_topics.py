@@ -11,10 +11,9 @@ from ._base import Json, require
 from ._errors import checked, is_passing, reason_of
 from ._states import State
 from ._values import from_wire, to_wire
+from ._versions import keeps_omitted_limits
 from ._watches import Follower
 from ._writes import Write
-
-_KEEPING_VERSION = 9
 
 
 @dataclass(frozen=True)
@@ -54,7 +53,7 @@ class Topic(State):
         named = {name: limit for name, limit in limits.items() if limit is not None}
         attachment, why = self._attachment, None
         for place in attachment.places(self._deadline()):
-            kept = self._stored_limits() if place.version < _KEEPING_VERSION and len(named) < len(limits) else {}
+            kept = {} if keeps_omitted_limits(place.version) or named == limits else self._stored_limits()
             answer = place.post("set-limits", {"state": self._path, "create": self._may_create(), **kept, **named})
             if not is_passing(answer):
                 checked(answer)
@@ -63,8 +62,8 @@ class Topic(State):
             why = reason_of(answer)
         raise attachment.failure(why)
 
+    # Mixed with 0.6: it resets the limits that a call leaves out.
     def _stored_limits(self) -> Json:
-        """For a node of release 0.6, which resets the limits that a call leaves out."""
         # After this round trip the topic exists, and the node knows its limits.
         self.last_place()
         stored = self._attachment.ask("get-limits", {"state": self._path}, self._deadline())
@@ -94,5 +93,5 @@ class Subscription(Follower[Event]):
         for each in page["events"]:
             self._news.append(Event(each["key"], from_wire(each["value"]), each["place"], self._has_missed))
             self._has_missed = False
-        with self._attachment.changed:
-            self._is_stale |= page["more"]
+        if page["more"]:
+            self._read_again()

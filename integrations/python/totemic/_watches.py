@@ -9,7 +9,7 @@ import math
 import time
 from collections import deque
 from collections.abc import Iterator
-from typing import TYPE_CHECKING, Any, Generic, Optional, TypeVar
+from typing import Any, Callable, Generic, Optional, TypeVar
 
 from ._attachment import Attachment
 from ._base import OVERDUE, PAUSE, Json, now
@@ -17,9 +17,6 @@ from ._errors import PASSING, NotDoneError, checked
 from ._session import Place
 from ._states import State
 from ._values import Entry, entry_of, from_wire
-
-if TYPE_CHECKING:
-    from ._maps import Map
 
 NO_VERSION = "0" * 32
 
@@ -36,10 +33,9 @@ class Follower(Generic[_News]):
         self._call = call
         self._fields = fields
         self._place: Place | None = None
-        self._is_stale: bool = True
         self._news: deque[_News] = deque()
         with self._attachment.changed:
-            self._attachment.watches[self._number] = self
+            self._attachment.stale_watches[self._number] = True
 
     def poll(self, timeout: float) -> _News | None:
         """The next item, or None if none comes within so many seconds, or this is closed."""
@@ -50,7 +46,7 @@ class Follower(Generic[_News]):
                 self._register()
                 self._refresh()
             except NotDoneError as failure:
-                self._is_stale = True
+                self._read_again()
                 if failure.reason not in PASSING and not self._is_closed():
                     raise
                 time.sleep(PAUSE)
@@ -62,7 +58,7 @@ class Follower(Generic[_News]):
         if self._attachment.is_inherited():
             return
         with self._attachment.changed:
-            self._attachment.watches.pop(self._number, None)
+            self._attachment.stale_watches.pop(self._number, None)
             self._attachment.changed.notify_all()
             place = self._attachment.place
         if place is not None and place is self._place:
@@ -78,14 +74,19 @@ class Follower(Generic[_News]):
         self.close()
 
     def _is_closed(self) -> bool:
-        return self._attachment.is_closed or self._number not in self._attachment.watches
+        return self._attachment.is_closed or self._number not in self._attachment.stale_watches
+
+    def _read_again(self) -> None:
+        with self._attachment.changed:
+            if not self._is_closed():
+                self._attachment.stale_watches[self._number] = True
 
     def _await_news(self, deadline: float) -> bool:
         with self._attachment.changed:
             while not self._is_closed():
                 place = self._attachment.serving_place()
-                if place is not None and (self._is_stale or place is not self._place):
-                    self._is_stale = False
+                if place is not None and (self._attachment.stale_watches[self._number] or place is not self._place):
+                    self._attachment.stale_watches[self._number] = False
                     return True
                 if now() >= deadline:
                     break
@@ -112,8 +113,8 @@ class Watch(Follower[tuple[Any, Optional[Entry]]]):
     read it, but any may close it.
     """
 
-    def __init__(self, watched: Map, prefix: str | None) -> None:
-        self._map = watched
+    def __init__(self, watched: State, prefix: str | None, scan: Callable[[str | None, str], Json]) -> None:
+        self._scan = scan
         self._prefix = prefix
         self._version = NO_VERSION
         # By the JSON of each key, because Python takes 1 and True for the same.
@@ -122,7 +123,7 @@ class Watch(Follower[tuple[Any, Optional[Entry]]]):
         super().__init__(watched, "watch", {"map": watched.name, "key": key, "prefix": True})
 
     def _refresh(self) -> None:
-        found = self._map._scan(self._prefix, self._version)
+        found = self._scan(self._prefix, self._version)
         written = {json.dumps(each["key"]): each for each in found["entries"]}
         removed = self._versions.keys() - written if found["whole"] else map(json.dumps, found.get("removed", []))
         for text in sorted(removed):

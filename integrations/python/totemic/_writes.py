@@ -7,20 +7,17 @@ from __future__ import annotations
 import contextlib
 import threading
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING
+from typing import Callable
 
-from ._attachment import Attachment
 from ._base import CALL_MAX, OVERDUE, Json, now
+from ._claims import LockClaim
 from ._errors import (
     LockLostError,
     NotDoneError,
     TotemicError,
 )
-from ._locks import Lock
 from ._session import Session
-
-if TYPE_CHECKING:
-    from ._states import State
+from ._standing import Standing
 
 
 class Turn:
@@ -46,12 +43,15 @@ class Request:
 class Write:
     """One call that changes a state."""
 
-    state: State
+    # The path of the state.
+    state: str
+    # Makes its second argument as a write after which the first can no longer be made.
+    settle: Callable[[Write, Write], None]
     deadline: float
     # The locks that the client held at the call. Their releases wait for this write.
-    terms: list[Lock] = field(default_factory=list)
+    terms: list[LockClaim] = field(default_factory=list)
     # The write is not sent once one of these is lost.
-    locks: list[Lock] = field(default_factory=list)
+    locks: list[LockClaim] = field(default_factory=list)
     # None once the call has ended.
     thread: threading.Thread | None = field(default_factory=threading.current_thread)
     # Whether a request may still reach the state.
@@ -63,9 +63,9 @@ class Write:
 
     def check_locks(self) -> None:
         for lock in self.locks:
-            if lock._is_lost and lock._is_released:
+            if lock.is_lost and lock.is_released:
                 raise LockLostError(f"{lock.name!r} has passed on since the call, so nothing was written: begin anew")
-            if lock._is_lost:
+            if lock.is_lost:
                 raise LockLostError(
                     f"the lock {lock.name!r} is lost, so nothing was written: release it, and begin the work anew"
                 )
@@ -74,9 +74,10 @@ class Write:
 class Writes:
     """The writes that may still be made. The orderly end of a term must not overtake those that were called in it."""
 
-    def __init__(self, attachment: Attachment) -> None:
+    def __init__(self, standing: Standing, timeout: float) -> None:
         self.is_closed = False
-        self._changed = attachment.changed
+        self._changed = standing.changed
+        self._timeout = timeout
         self._open: set[Write] = set()
 
     def begin(self, write: Write) -> None:
@@ -95,7 +96,7 @@ class Writes:
         """A state that has answered a write refuses all with smaller numbers."""
         with self._changed:
             for each in self._open:
-                each.is_astray &= each.state._path != write.state._path
+                each.is_astray &= each.state != write.state
             self.forget_settled()
 
     def forget_settled(self) -> None:
@@ -103,7 +104,7 @@ class Writes:
             self._open -= {
                 each
                 for each in self._open
-                if each.thread is None and (not each.is_astray or all(lock._is_lost for lock in each.terms))
+                if each.thread is None and (not each.is_astray or all(lock.is_lost for lock in each.terms))
             }
 
     def is_interrupted(self) -> bool:
@@ -111,18 +112,18 @@ class Writes:
         with self._changed:
             return any(each.thread is threading.current_thread() for each in self._open)
 
-    def _of_term(self, lock: Lock) -> list[Write]:
+    def _of_term(self, lock: LockClaim) -> list[Write]:
         with self._changed:
-            return [] if lock._is_lost else [each for each in self._open if lock in each.terms]
+            return [] if lock.is_lost else [each for each in self._open if lock in each.terms]
 
-    def bind_to(self, lock: Lock) -> bool:
+    def bind_to(self, lock: LockClaim) -> bool:
         """The writes of this term are given up if the lock passes on before them. Returns whether there are any."""
         writes = self._of_term(lock)
         for each in writes:
             each.locks = [*each.locks, lock]
         return bool(writes)
 
-    def await_term(self, lock: Lock) -> bool:
+    def await_term(self, lock: LockClaim) -> bool:
         """Waits until each write of the term is made, or never will be. False if that is unknown after the timeout."""
         with self._changed:
             # The last attempt of a write may begin just before its deadline.
@@ -131,9 +132,9 @@ class Writes:
                 if now() >= deadline:
                     return False
                 self._changed.wait(min(deadline - now(), OVERDUE))
-        deadline = now() + lock._client._timeout
+        deadline = now() + self._timeout
         in_order = sorted(self._of_term(lock), key=lambda each: each.request.number if each.request else 0)
-        for last in {each.state._path: each for each in in_order}.values():
+        for last in {each.state: each for each in in_order}.values():
             with contextlib.suppress(TotemicError):
-                last.state._settle(last, Write(last.state, deadline, locks=[lock]))
+                last.settle(last, Write(last.state, last.settle, deadline, locks=[lock]))
         return not self._of_term(lock)
