@@ -44,9 +44,10 @@ final class ClientLocksTest {
     void shouldCountALeaseFromItsRequest() {
         final HeldLock held = lock();
         final var suspended = held.whenSuspended();
-        assertThat(held.remaining()).isEqualTo(Duration.ofMillis(900));
+        // The request was sent 90 ms ago, after the attachment, and answered 10 ms later.
+        assertThat(held.remaining()).isEqualTo(Duration.ofMillis(910));
 
-        node.runFor(Duration.ofMillis(900));
+        node.runFor(Duration.ofMillis(910));
         assertThat(held.isHeld()).isFalse();
         assertThat(suspended).isCompleted();
     }
@@ -86,7 +87,11 @@ final class ClientLocksTest {
 
         held.close();
         node.runFor(Duration.ofSeconds(25));
-        assertThat(node.received(MapCall.Write.class)).hasSize(1);
+        assertThat(node.received(MapCall.Write.class).stream()
+                        .map(MapCall.Write::once)
+                        .distinct())
+                .singleElement()
+                .isNotNull();
         assertThat(node.received(LockCall.Release.class)).isEmpty();
 
         node.runFor(Duration.ofSeconds(10));

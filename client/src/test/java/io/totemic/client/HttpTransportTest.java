@@ -63,8 +63,8 @@ final class HttpTransportTest {
     void start() throws IOException {
         for (final int node : List.of(1, 2)) {
             final HttpServer server = HttpServer.create(new InetSocketAddress(address(node), port), 0);
-            final byte[] answer =
-                    WireJson.encodeAnswers(List.of(new Answer.SessionOpened("s", node, 1, 1, null, null)), Forms.RAW);
+            final byte[] answer = WireJson.encodeAnswers(
+                    List.of(new Answer.SessionOpened("s", node, 10_000, Call.VERSION, true, null)), Forms.RAW);
             server.createContext("/", exchange -> {
                 // So each call needs a new connection.
                 exchange.getResponseHeaders().add("Connection", "close");

@@ -14,6 +14,7 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -44,17 +45,32 @@ final class LaneTest {
     }
 
     @Test
-    void shouldNeitherRepeatNorOvertakeAWriteWhoseOutcomeIsUnknown() {
+    void shouldRepeatAWriteWhoseOutcomeIsUnknownUnderItsNumber() {
+        node.answers = call -> call instanceof MapCall.Write ? null : new Answer.Done();
+        final var put = map.put("a", "b");
+        node.runFor(ClientBuilder.TIMEOUT.plus(A_WHILE));
+
+        assertFailed(put, "UNKNOWN");
+        final List<MapCall.Write> sent = node.received(MapCall.Write.class);
+        assertThat(sent)
+                .hasSizeGreaterThan(1)
+                .extracting(write -> write.once().number())
+                .containsOnly(sent.get(0).once().number());
+    }
+
+    @Test
+    void shouldNeitherRepeatNorOvertakeAnUnknownWriteThatHasNoNumber() {
         node.answers = call -> null;
         node.runFor(A_WHILE);
-        final var first = map.put("a", "b");
+        final var first = map.destroy();
         final var second = map.put("a", "c");
         map.get("a");
         node.runFor(A_WHILE);
 
         assertFailed(first, "UNKNOWN");
         assertFailed(second, "NOT_READY");
-        assertThat(node.received(MapCall.Write.class)).hasSize(1);
+        assertThat(node.received(MapCall.Destroy.class)).hasSize(1);
+        assertThat(node.received(MapCall.Write.class)).isEmpty();
         assertThat(node.received(MapCall.Get.class)).hasSizeGreaterThan(1);
     }
 

@@ -49,7 +49,6 @@ final class ClientInReachTest {
         return election;
     }
 
-
     @Test
     void shouldTakeAWatcherAndASubscriberFromAKeeperWhoseReplicasAreBlocked() {
         THREE.check(cluster -> {
