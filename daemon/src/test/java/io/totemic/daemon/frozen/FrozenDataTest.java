@@ -1,0 +1,244 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.daemon.frozen;
+
+import static io.totemic.daemon.frozen.Contents.join;
+import static io.totemic.waits.Waits.awaitUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.totemic.daemon.state.DataCommand;
+import io.totemic.embedded.EmbeddedNode;
+import io.totemic.lock.FencedLock;
+import io.totemic.lock.LeaderElection;
+import io.totemic.protocol.AgreedRoster;
+import io.totemic.protocol.KeyStatus;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.queue.Job;
+import io.totemic.replicated.Place;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
+
+/** Today's nodes start on what each release has stored. A failure here means that an upgrade would lose data. */
+@Tag("full")
+@Timeout(180)
+final class FrozenDataTest {
+
+    /** Where the rings of frozen clusters begin. No clock gives so high a number. */
+    private static final long FIRST_RING = 1L << 44;
+
+    @TempDir
+    Path directory;
+
+    static List<FrozenData> applications() throws IOException {
+        return having("application/notes");
+    }
+
+    static List<FrozenData> daemons() throws IOException {
+        return having("daemons/1/keys");
+    }
+
+    static List<FrozenData> adopted() throws IOException {
+        return having("adopted/1/.*/adopted");
+    }
+
+    static Stream<Arguments> backups() throws IOException {
+        return Stream.concat(
+                having("application/backup").stream().map(data -> Arguments.of(data, "application")),
+                having("daemons/backup").stream().map(data -> Arguments.of(data, "daemons")));
+    }
+
+    /** With {@code -Dfrozen=0.6}, only that archive is tested. */
+    private static List<FrozenData> having(final String file) throws IOException {
+        return FrozenData.having(file).stream()
+                .filter(data -> data.name().matches(System.getProperty("frozen", ".*")))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("applications")
+    void shouldGoOnWithTheDirectoriesOfAnApplication(final FrozenData data) throws Exception {
+        data.copyTo(directory);
+        final Path stored = directory.resolve("application");
+        final Notes notes = Notes.of(stored);
+        final List<String> lines = new ArrayList<>(notes.halvesSince(2));
+
+        try (ThawedCluster cluster = new ThawedCluster(stored, 3, "")) {
+            final List<Journals> journals = assertApplication(cluster, notes, lines);
+            assertRingAfter(cluster, Long.parseLong(notes.last("ring").orElseThrow()));
+            assertRoster(cluster.first(), notes);
+            assertThat(lockToken(cluster.first())).isGreaterThan(notes.place("lock"));
+            final LeaderElection election = cluster.first().election("boss");
+            awaitUntil(() -> election.token().isPresent());
+            assertThat(election.token().orElseThrow()).isGreaterThan(notes.place("leader"));
+            election.close();
+            journals.get(0).append("today");
+            lines.add("today");
+            writeFurther(new Contents(cluster.first(), notes));
+        }
+
+        try (ThawedCluster cluster = new ThawedCluster(stored, 3, "")) {
+            final Contents contents = new Contents(cluster.first(), notes);
+            takeFurther(contents);
+            assertApplication(cluster, notes, lines);
+            if (!notes.halvesSince(4).isEmpty()) {
+                contents.assertMailsRun();
+                assertThat(contents.runClaimedJobs())
+                        .allSatisfy(job -> assertThat(job.token()).isGreaterThan(notes.place("claim")))
+                        .allSatisfy(job -> assertThat(job.attempt()).isGreaterThan(1))
+                        .extracting(Job::id)
+                        .containsExactlyInAnyOrderElementsOf(notes.halvesSince(4));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("daemons")
+    void shouldGoOnWithTheDirectoriesOfDaemons(final FrozenData data) throws Exception {
+        data.copyTo(directory);
+        final Path stored = directory.resolve("daemons");
+        final Notes notes = Notes.of(stored);
+        final boolean hadClients = !notes.halvesSince(4).isEmpty();
+        final String settings = "totemic.cluster.quorum.expected_votes_tracking = 1";
+
+        final long ring;
+        try (ThawedCluster cluster = new ThawedCluster(stored, 3, settings)) {
+            ring = assertRingAfter(cluster, FIRST_RING);
+            assertNextKeyIsActive(cluster);
+            if (hadClients) {
+                cluster.nodes().forEach(node -> new Contents(node, notes).assertCommon());
+                assertThat(lockToken(cluster.first())).isGreaterThan(notes.place("lock"));
+                writeFurther(new Contents(cluster.first(), notes));
+            }
+        }
+
+        try (ThawedCluster cluster = new ThawedCluster(stored, 3, settings)) {
+            assertRingAfter(cluster, ring);
+            assertNextKeyIsActive(cluster);
+            if (hadClients) {
+                final Contents contents = new Contents(cluster.first(), notes);
+                takeFurther(contents);
+                contents.assertCommon();
+                contents.assertMailsRun();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("backups")
+    void shouldRestoreABackup(final FrozenData data, final String of) throws Exception {
+        data.copyTo(directory);
+        final Notes notes = Notes.of(directory.resolve(of));
+        final Path restored = directory.resolve("restored");
+        final String backup = directory.resolve(of).resolve("backup").toString();
+
+        assertThat(new CommandLine(new DataCommand())
+                        .execute("restore", backup, restored.resolve("1").toString(), "--node-id", "1"))
+                .isZero();
+
+        try (ThawedCluster cluster = new ThawedCluster(restored, 1, "")) {
+            final Contents contents = new Contents(cluster.first(), notes);
+            if (of.equals("application")) {
+                assertApplication(cluster, notes, notes.halvesSince(2));
+            } else {
+                contents.assertCommon();
+            }
+            writeFurther(contents);
+            if (!notes.halvesSince(4).isEmpty()) {
+                contents.assertMailsRun();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("adopted")
+    void shouldTakeAdoptedStatesIntoANewCluster(final FrozenData data) throws Exception {
+        data.copyTo(directory);
+        // The new node's rings must be ahead of the clock too, or it asks for a restart.
+        final ByteBuffer ring = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+        Files.write(
+                directory.resolve("adopted/1/ringid_1"),
+                ring.putLong(2 * FIRST_RING).array());
+
+        try (ThawedCluster cluster = new ThawedCluster(directory.resolve("adopted"), 1, "")) {
+            final Contents contents = new Contents(cluster.first(), Notes.of(directory.resolve("daemons")));
+            contents.assertTextValues();
+            writeFurther(contents);
+            contents.assertMailsRun();
+        }
+    }
+
+    /** Asks every node, since their files have their snapshots at different points. */
+    private static List<Journals> assertApplication(
+            final ThawedCluster cluster, final Notes notes, final List<String> lines) {
+        final List<Journals> journals = cluster.nodes().stream()
+                .map(node -> Journals.open(node.totemic()))
+                .toList();
+        for (final EmbeddedNode node : cluster.nodes()) {
+            new Contents(node, notes).assertCommon();
+            new Contents(node, notes).assertOfApplication();
+        }
+        journals.forEach(each -> each.assertLines(lines));
+        return journals;
+    }
+
+    private static void writeFurther(final Contents contents) {
+        final List<String> halves = contents.notes().halvesSince(2);
+        assertThat(join(contents.map("texts").put("today", "written")))
+                .isGreaterThan(contents.notes().place(halves.get(halves.size() - 1) + ".revision"));
+    }
+
+    private static void takeFurther(final Contents contents) {
+        assertThat(contents.map("texts").asMap().remove("today")).isEqualTo("written");
+    }
+
+    private static long assertRingAfter(final ThawedCluster cluster, final long earlier) {
+        final var totemic = cluster.first().totemic();
+        awaitUntil(() -> join(totemic.quorum().status()).members().size() == 3);
+        final long ring = join(totemic.quorum().status()).ringId().seq();
+        assertThat(ring).isGreaterThan(earlier);
+        return ring;
+    }
+
+    /** The cluster has grown from two nodes to three, so a roster that began anew would have a lower number. */
+    private static void assertRoster(final EmbeddedNode node, final Notes notes) {
+        final AgreedRoster roster = join(node.totemic().quorum().status()).roster();
+        assertThat(roster.votes()).containsOnlyKeys(NodeId.of(1), NodeId.of(2), NodeId.of(3));
+        assertThat(roster.number()).isGreaterThan(1);
+        notes.last("cluster").ifPresent(identity -> assertThat(roster.cluster()).hasToString(identity));
+    }
+
+    private void assertNextKeyIsActive(final ThawedCluster cluster) throws IOException {
+        final int next = new ClusterKey(Files.readAllBytes(directory.resolve("authkey.next"))).keyId();
+        for (final EmbeddedNode node : cluster.nodes()) {
+            final KeyStatus status = join(node.totemic().keys().status());
+            assertThat(status.own().active()).isEqualTo(next);
+        }
+    }
+
+    private static Place lockToken(final EmbeddedNode node) throws InterruptedException {
+        final FencedLock lock = node.lock("lock");
+        assertThat(lock.tryLock(60, TimeUnit.SECONDS)).isTrue();
+        try {
+            return lock.token();
+        } finally {
+            lock.unlock();
+        }
+    }
+}
