@@ -29,7 +29,7 @@ public final class LeaseTerm {
     }
 
     /**
-     * What the members of a ring with promises have said about nodes that they have lost.
+     * What the members of a ring have said about nodes that they have lost.
      *
      * @param atNs when all holders on those nodes have stopped
      * @param delayNs how long a holder needs to notice a loss and stop; 0 unless the ring watches for silence
@@ -41,11 +41,10 @@ public final class LeaseTerm {
      *
      * @param leaseNs how long such a lease may be; 0 if it must end with the quorum lease of its node
      * @param waitNs how much longer a lock table waits that begins anew
-     * @param areSessionsLasting whether all members have {@link Capability#LASTING_SESSIONS}
      */
-    public record ForClients(long leaseNs, long waitNs, boolean areSessionsLasting) {
+    public record ForClients(long leaseNs, long waitNs) {
 
-        public static final ForClients NONE = new ForClients(0, 0, false);
+        public static final ForClients NONE = new ForClients(0, 0);
     }
 
     /** Receives what the token holder and the sync barrier report. */

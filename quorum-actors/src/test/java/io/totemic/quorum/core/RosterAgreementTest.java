@@ -9,8 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.quorum.core.RosterHistory.Mistake;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes of the roster while nodes crash and the network splits: never two quorate rings. */
 @Tag("full")
@@ -46,11 +44,23 @@ class RosterAgreementTest {
         }
     }
 
-    /** In histories that need no promise, forgetting one does no harm: only these seeds are known to notice. */
-    @ParameterizedTest
-    @CsvSource({"FORGETS_ROSTER, 31", "FORGETS_PROMISE, 12815", "PROMISES_TOO_EARLY, 754"})
-    void shouldNoticeWhatNodesDoWrong(final Mistake mistake, final long seed) {
-        assertThat(new RosterHistory(seed, mistake).withFilesTakenBack().run(STEPS))
-                .isNotNull();
+    /** Few histories need what a node forgets or has not stored: only these seeds are known to notice. */
+    @Test
+    void shouldNoticeALostRosterAndAPromiseThatIsNotOnDisk() {
+        assertThat(new RosterHistory(31, Mistake.FORGETS_ROSTER).run(STEPS)).isNotNull();
+        assertThat(new RosterHistory(754, Mistake.PROMISES_TOO_EARLY)
+                        .withFilesTakenBack()
+                        .run(STEPS))
+                .contains("both quorate");
+    }
+
+    @Test
+    void shouldNeedThePromiseAfterACrash() {
+        assertThat(new RosterHistory(0, Mistake.NONE).withFilesTakenBack().crashAfterPromises())
+                .isNull();
+        assertThat(new RosterHistory(0, Mistake.FORGETS_PROMISE)
+                        .withFilesTakenBack()
+                        .crashAfterPromises())
+                .contains("both quorate");
     }
 }

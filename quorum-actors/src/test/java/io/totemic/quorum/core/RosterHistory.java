@@ -126,6 +126,12 @@ final class RosterHistory {
             return true;
         }
 
+        private void catchUp() {
+            while (delivered < ring.said.size()) {
+                deliver();
+            }
+        }
+
         /** Two calls are the deadline for promises, so that many changes are agreed without some members. */
         private void losePatience() {
             tally.onTime(0, effects);
@@ -240,6 +246,31 @@ final class RosterHistory {
             settle();
         }
         return violation == null ? null : violation + "\n" + log;
+    }
+
+    /**
+     * A history that chance hardly finds. Nodes 1 to 3 agree that node 1 alone has a vote. Nodes 2 and 3 crash when they
+     * have stored only their promises, and come back beside nodes 4 and 5. Returns what was wrong; null if nothing was.
+     */
+    String crashAfterPromises() {
+        nodes.forEach(Node::start);
+        join(List.of(Clusters.range(1, 3), Clusters.range(4, 5)));
+        deliverAll();
+        final List<Node> changing = nodes.subList(0, 3);
+        for (final Node node : changing) {
+            node.file = node.file.voting(new TreeMap<>(Map.of(Clusters.node(1), 1)));
+            reload(node);
+        }
+        changing.forEach(Node::catchUp);
+        changing.forEach(Node::write);
+        changing.forEach(Node::catchUp);
+        for (final Node node : nodes.subList(1, 3)) {
+            node.crash();
+            node.start();
+        }
+        join(List.of(Clusters.range(1, 1), Clusters.range(2, 5)));
+        deliverAll();
+        return violation;
     }
 
     /** How often the cluster has agreed on another roster. */

@@ -62,7 +62,7 @@ final class ClientLeases {
                 rule.isMajority(rule.nodes().minus(nodesWhere(terms, each -> each.clientWaitNs() == 0)));
         final long saidNs =
                 terms.values().stream().mapToLong(Terms::clientWaitNs).reduce(0, Math::max);
-        return new LeaseTerm.ForClients(leaseNs, Math.max(longestNs, mayHaveBeenGiven ? saidNs : 0), true);
+        return new LeaseTerm.ForClients(leaseNs, Math.max(longestNs, mayHaveBeenGiven ? saidNs : 0));
     }
 
     private static NodeSet nodesWhere(final Map<NodeId, Terms> terms, final Predicate<Terms> condition) {

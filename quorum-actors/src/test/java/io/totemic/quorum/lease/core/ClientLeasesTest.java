@@ -37,12 +37,12 @@ final class ClientLeasesTest {
     @Test
     void shouldAllowOnlyWhatAMajorityWillWaitFor() {
         assertThat(onFreshNode(ring(3 * LEASE_NS, LEASE_NS, 0)).leaseNs()).isEqualTo(LEASE_NS);
-        assertThat(onFreshNode(ring(LEASE_NS, 0, 0))).isEqualTo(new LeaseTerm.ForClients(0, 0, true));
+        assertThat(onFreshNode(ring(LEASE_NS, 0, 0))).isEqualTo(new LeaseTerm.ForClients(0, 0));
     }
 
     @Test
     void shouldWaitForALeaseThatAnAbsentKeeperMayHaveGiven() {
-        assertThat(onFreshNode(ring(LEASE_NS, 0))).isEqualTo(new LeaseTerm.ForClients(0, LEASE_NS, true));
+        assertThat(onFreshNode(ring(LEASE_NS, 0))).isEqualTo(new LeaseTerm.ForClients(0, LEASE_NS));
     }
 
     @Test

@@ -42,8 +42,8 @@ import picocli.CommandLine.Option;
  * A node with one member of a group, which takes commands and reports. Ends as {@code totemic node} does when the node
  * has failed, and when its standard input ends.
  *
- * <p>The scenarios {@code upgrade} and {@code too-old} start members of releases: the options, and the lines about JOINED, GROUP,
- * WRITE, STOP, REPORT, SEGMENT and FAULT, must stay as they are.
+ * <p>The scenarios {@code upgrade} and {@code too-old} start members of releases: the options, and the lines about
+ * JOINED, GROUP, WRITE, STOP, REPORT, SEGMENT and FAULT, must stay as they are.
  */
 @Command(name = "member", hidden = true, description = "A child of a scenario.")
 public final class MemberCommand implements Callable<Integer> {
