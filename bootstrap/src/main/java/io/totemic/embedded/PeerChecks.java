@@ -8,9 +8,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
-import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterFile;
+import io.totemic.storage.MigratedFiles;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StoredState;
@@ -49,7 +49,7 @@ final class PeerChecks {
                 StateDirectory.ofAllNodes(config.hasPath(STATE_DIRECTORY) ? config.getString(STATE_DIRECTORY) : "");
         try {
             final List<NodeFolder> members = NodeFolder.allIn(directory).stream()
-                    .filter(folder -> new RosterFile(StateFiles.in(directory), folder.node())
+                    .filter(folder -> new RosterFile(MigratedFiles.in(directory), folder.node())
                             .read()
                             .clusterName()
                             .equals(cluster))

@@ -14,7 +14,7 @@ import java.util.zip.CRC32C;
 
 /**
  * A file with a content of fixed length. Little-endian: the content, format u32 = 2, and the CRC-32C of the file's name
- * and these bytes. Format 1 is the content alone, and its readers ignore what follows.
+ * and these bytes.
  */
 public record CheckedFile(StateFiles files, String name, int contentBytes) {
     /** The format that is written. */
@@ -43,9 +43,6 @@ public record CheckedFile(StateFiles files, String name, int contentBytes) {
     }
 
     private FileCondition conditionOf(final byte[] bytes) {
-        if (bytes.length == contentBytes) {
-            return FileCondition.UNCHECKED;
-        }
         // A later format may have more fields before the checksum.
         final int end = bytes.length - Integer.BYTES;
         return bytes.length >= contentBytes + TRAILER_BYTES && over(bytes).getInt(end) == checksum(name, bytes, end)
@@ -61,13 +58,6 @@ public record CheckedFile(StateFiles files, String name, int contentBytes) {
         buffer.putInt(FORMAT);
         buffer.putInt(checksum(name, bytes, buffer.position()));
         files.write(name, bytes);
-    }
-
-    /** Gives a file of format 1 its checksum. */
-    public void migrate() throws IOException {
-        if (condition() == FileCondition.UNCHECKED) {
-            write(buffer -> buffer.put(read().orElseThrow()));
-        }
     }
 
     private static ByteBuffer over(final byte[] bytes) {

@@ -8,8 +8,6 @@ package io.totemic.membership;
 public enum FileCondition {
     /** There is none. */
     ABSENT,
-    /** It has format 1, which has no checksum. */
-    UNCHECKED,
     /** It matches its checksum. */
     INTACT,
     /** It does not, or it was written under another name. */

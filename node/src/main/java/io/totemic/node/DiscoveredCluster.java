@@ -13,12 +13,12 @@ import io.totemic.config.NodeConfig;
 import io.totemic.discovery.DiscoveredNode;
 import io.totemic.discovery.core.ClusterState;
 import io.totemic.discovery.core.ListedNode;
-import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
 import io.totemic.quorum.RosterFile;
 import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
+import io.totemic.storage.MigratedFiles;
 import io.totemic.storage.StateDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -132,7 +132,7 @@ final class DiscoveredCluster implements DiscoveredNode {
             // The start refuses this node, whereas a failure here would be tried again for ever.
             return false;
         }
-        final RosterFile.Found found = new RosterFile(StateFiles.in(directory.get()), self).read();
+        final RosterFile.Found found = new RosterFile(MigratedFiles.in(directory.get()), self).read();
         // The roster of a trial run must not stand in for the nodes that a first start waits for.
         stored = found.record()
                 .map(RosterRecord::agreed)

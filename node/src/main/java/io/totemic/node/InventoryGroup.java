@@ -132,7 +132,7 @@ public final class InventoryGroup {
                 open.put(RecordFiles.nameOf(name), nodesOf(joined));
             }
         });
-        return new FileInventory(told.files(), open, told.untold(), told.silent());
+        return new FileInventory(told.files(), open, told.silent());
     }
 
     private static NodeSet nodesOf(final List<GroupMember> members) {
@@ -210,8 +210,8 @@ public final class InventoryGroup {
         if (question.awaited == null) {
             question.result.completeExceptionally(new IllegalStateException("the ring carries no messages"));
         } else {
-            question.result.complete(new FileInventory(
-                    question.files, new TreeMap<>(), new TreeMap<>(), question.awaited.plus(question.gone)));
+            question.result.complete(
+                    new FileInventory(question.files, new TreeMap<>(), question.awaited.plus(question.gone)));
         }
     }
 }

@@ -76,18 +76,25 @@ record NodeLaunch(
         TOTEM.atLevel(NodeLoggers.routine()).log("Initializing transport (Aeron UDP).");
         final AeronLinkSettings linkSettings = LinkSettings.of(config, self);
 
-        final FileKeyStore keyStore = new FileKeyStore(
-                stateDirectory, config.protection().key(), WriteExecutors.of(blocking, terminated::isDone));
-        final NodeSettings settings = protect(
-                NodeSettings.of(config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
-                        .with(totemic.groups())
-                        .with(ThisBuild.release()),
-                config.protection(),
-                keyStore);
+        final NodeSettings unprotected = NodeSettings.of(
+                        config, self, linkSettings.maxFrameBytes(), linkSettings.windowBytes())
+                .with(totemic.groups())
+                .with(ThisBuild.release());
+        final List<ClusterKey> keys = keysOf(config.protection());
         // Reads from the kernel's generator, which does not block.
         final SecureRandom secure = new SecureRandom();
         final Transport transport = new AeronTransport(linkSettings, instrumentation.around(), secure::nextLong);
         final StoredState stored = openState(config, self, transport.links(), blocking);
+        // Only now is the directory locked and migrated.
+        final FileKeyStore keyStore = new FileKeyStore(
+                stateDirectory, config.protection().key(), WriteExecutors.of(blocking, terminated::isDone));
+        final NodeSettings settings = keys.isEmpty()
+                ? unprotected
+                : unprotected.with(new NodeSettings.Protection(
+                        keys,
+                        keyStore.load(),
+                        config.protection().suite(),
+                        config.protection().model()));
         final RingLoop loop = RingLoop.of(system);
         final Props onLoop = OwnProps.on(RingLoopDispatcher.PATH);
         loop.execute(() -> loop.idle(config.transport().idleStrategy()));
@@ -168,12 +175,12 @@ record NodeLaunch(
         }
     }
 
-    private static NodeSettings protect(
-            final NodeSettings settings, final ProtectionConfig protection, final FileKeyStore store) {
+    /** None if frames are not encrypted. */
+    private static List<ClusterKey> keysOf(final ProtectionConfig protection) {
         if (!protection.isOn()) {
             TOTEM.warn("Frames are not encrypted (totem.secauth: off): anyone who can send to this node can control"
                     + " the cluster");
-            return settings;
+            return List.of();
         }
         final List<ClusterKey> keys = FileKeyStore.keys(protection.key());
         TOTEM.atLevel(NodeLoggers.routine())
@@ -183,6 +190,6 @@ record NodeLaunch(
                         protection.model().name().toLowerCase(Locale.ROOT),
                         keys,
                         protection.key());
-        return settings.with(new NodeSettings.Protection(keys, store.load(), protection.suite(), protection.model()));
+        return keys;
     }
 }

@@ -5,6 +5,7 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.migration.FileBytes;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
@@ -18,13 +19,7 @@ import java.util.concurrent.Executor;
 public interface Disk extends Executor {
 
     /** An open file. */
-    interface File extends Closeable {
-        /** Its length. */
-        long sizeBytes() throws IOException;
-
-        /** Reads bytes that lie within the file. */
-        byte[] read(long offset, int lengthBytes) throws IOException;
-
+    interface File extends FileBytes, Closeable {
         /** Writes all these bytes; the file grows if necessary. */
         void write(long offset, byte[] bytes) throws IOException;
 

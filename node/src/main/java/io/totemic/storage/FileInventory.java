@@ -14,17 +14,12 @@ import java.util.SortedMap;
  *
  * @param files the nodes that have each state file, by its name
  * @param open the nodes that have joined the group of each of those files, by its name
- * @param untold the maps that are open on nodes whose build does not tell which files it has, by their groups
  * @param silent the nodes that have not told, because they could not list their files or were too late
  */
 @InternalApi
-public record FileInventory(
-        SortedMap<String, NodeSet> files,
-        SortedMap<String, NodeSet> open,
-        SortedMap<String, NodeSet> untold,
-        NodeSet silent) {
+public record FileInventory(SortedMap<String, NodeSet> files, SortedMap<String, NodeSet> open, NodeSet silent) {
 
     /** Nobody has a file. */
-    public static final FileInventory EMPTY = new FileInventory(
-            Collections.emptySortedMap(), Collections.emptySortedMap(), Collections.emptySortedMap(), NodeSet.EMPTY);
+    public static final FileInventory EMPTY =
+            new FileInventory(Collections.emptySortedMap(), Collections.emptySortedMap(), NodeSet.EMPTY);
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.storage;
 
-import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.quorum.RosterFile;
 import java.io.IOException;
@@ -36,7 +35,7 @@ record FormerDefault(Path parent) {
                 new NodeFolder(parent.resolve(named.node().toString()).toAbsolutePath(), named.node());
         if (NodeFolder.allIn(named.directory()).isEmpty()
                 && !former.stateFiles().isEmpty()
-                && new RosterFile(StateFiles.in(former.directory()), former.node())
+                && new RosterFile(MigratedFiles.in(former.directory()), former.node())
                         .read()
                         .clusterName()
                         .equals(clusterName)) {

@@ -34,9 +34,6 @@ import java.util.stream.Collectors;
  * cluster IDENTITY has GROUP
  * census IDENTITY ROSTER !FILE/FILE
  * </pre>
- *
- * <p>Format 1 has no lines of four words, and its readers skip them. Readers without capability 39 skip the
- * census, as a line about a group that they do not have, and drop it when they write the file.
  */
 @InternalApi
 public record LivesFile(StateFiles files, NodeId node) {
@@ -76,25 +73,23 @@ public record LivesFile(StateFiles files, NodeId node) {
     }
 
     private Found parse(final String content) {
-        if (!content.startsWith(TITLE) || content.equals(TITLE) || !content.endsWith("\n")) {
-            throw new IllegalArgumentException("not a whole file of lives");
-        }
         final String body = content.substring(content.indexOf('\n', TITLE.length()) + 1);
-        final boolean isChecked = content.equals(withHeader(body));
+        if (!content.equals(withHeader(body))) {
+            throw new IllegalArgumentException("it does not match its checksum");
+        }
         final TreeMap<String, LifeStore.Life> lives = new TreeMap<>();
         Optional<LifeStore.Census> census = Optional.empty();
-        for (final String line :
-                (isChecked ? body : content.substring(TITLE.length())).lines().toList()) {
+        for (final String line : body.lines().toList()) {
             final String[] words = line.split(" ", -1);
             final String group = URLDecoder.decode(words[words.length - 1], StandardCharsets.UTF_8);
             if (words.length == 3) {
                 lives.put(group, new LifeStore.Life(number(words[0]), number(words[1])));
-            } else if (words.length == 4 && isChecked && words[0].equals("census") && group.startsWith("!")) {
+            } else if (words.length == 4 && words[0].equals("census") && group.startsWith("!")) {
                 final SortedSet<String> names =
                         new TreeSet<>(List.of(group.substring(1).split("/", -1)));
                 names.remove("");
                 census = Optional.of(new LifeStore.Census(new ClusterId(number(words[1])), number(words[2]), names));
-            } else if (words.length == 4 && isChecked) {
+            } else if (words.length == 4) {
                 lives.computeIfPresent(
                         group,
                         (name, life) ->
@@ -103,16 +98,11 @@ public record LivesFile(StateFiles files, NodeId node) {
                 throw new IllegalArgumentException("not a life: " + line);
             }
         }
-        return new Found(isChecked ? FileCondition.INTACT : FileCondition.UNCHECKED, lives, census);
+        return new Found(FileCondition.INTACT, lives, census);
     }
 
     private static long number(final String word) {
         return Long.parseUnsignedLong(word, 16);
-    }
-
-    /** Replaces the file by one without a census. Not thread-safe. */
-    public void write(final SortedMap<String, LifeStore.Life> lives) throws IOException {
-        write(lives, Optional.empty());
     }
 
     /** Replaces the file. Not thread-safe. */

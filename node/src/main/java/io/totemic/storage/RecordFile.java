@@ -5,13 +5,15 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.migration.FileBytes;
+import io.totemic.migration.Migration;
 import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.ObjIntConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -48,8 +50,16 @@ public final class RecordFile {
         void write() throws IOException;
     }
 
+    /** What a reader sees of the stored bytes. */
+    private interface View {
+        FileBytes of(FileBytes stored) throws IOException;
+    }
+
     /** With which a file is kept that could not be trusted. */
     public static final String DAMAGED_ENDING = ".damaged";
+
+    /** Of a file that is written in order to replace another. */
+    static final String NEXT_ENDING = ".next";
 
     /** The file grows by zeros in these steps. A sync within them need not wait for the file system's journal. */
     private static final int GROWTH_BYTES = 64 * 1024;
@@ -93,14 +103,23 @@ public final class RecordFile {
      * @throws IllegalStateException if the file has the format of a later build
      */
     public Found read(final Consumer<byte[]> records) {
-        return readInPieces((content, number) -> records.accept(content.takeRest()));
+        return readInPieces(content -> records.accept(content.takeRest()));
     }
 
-    /** Like {@link #read}, with the number of the file's format. A record can be read only during its call. */
-    public Found readInPieces(final ObjIntConsumer<ByteSource> records) {
+    /** Like {@link #read}, but a record can be read only during its call. */
+    public Found readInPieces(final Consumer<ByteSource> records) {
+        return readThrough(stored -> stored, records);
+    }
+
+    /** The same for a file of this node that may not have been migrated yet. It stays as it is. */
+    public Found readAsMigrated(final NodeId node, final Consumer<ByteSource> records) {
+        return readThrough(stored -> Migration.ofStateFile(node, stored).orElse(stored), records);
+    }
+
+    private Found readThrough(final View view, final Consumer<ByteSource> records) {
         Found found;
         try {
-            found = disk.exists(name) ? readExisting(records) : new Found(Condition.ABSENT, "");
+            found = disk.exists(name) ? readExisting(view, records) : new Found(Condition.ABSENT, "");
         } catch (final IOException e) {
             found = new Found(Condition.DAMAGED, e.toString());
         }
@@ -108,9 +127,9 @@ public final class RecordFile {
         return found;
     }
 
-    private Found readExisting(final ObjIntConsumer<ByteSource> records) throws IOException {
+    private Found readExisting(final View view, final Consumer<ByteSource> records) throws IOException {
         try (Disk.File existing = disk.open(name)) {
-            return RecordReader.read(existing, disk.sectorBytes(), onProgress, records);
+            return RecordReader.read(view.of(existing), disk.sectorBytes(), onProgress, records);
         }
     }
 
@@ -142,30 +161,27 @@ public final class RecordFile {
      * files. A damaged file is kept with the ending {@code .damaged}.
      */
     public void replace(final List<byte[]> records) throws IOException {
-        replace(
-                RecordFormat.LATEST,
-                records.get(0),
-                records.stream().skip(1).map(ByteSource::of).toList());
+        replace(records.get(0), records.stream().skip(1).map(ByteSource::of).toList());
     }
 
-    /** The same in this format, 1 or 2, with further records that are made while they are written. */
-    public void replace(final int number, final byte[] first, final List<ByteSource> further) throws IOException {
+    /** The same with further records that are made while they are written. */
+    public void replace(final byte[] first, final List<ByteSource> further) throws IOException {
         final long furtherBytes = further.stream()
                 .mapToLong(record -> RecordFormat.HEADER_BYTES + (long) record.remainingBytes())
                 .sum();
-        replace(RecordFormat.of(number, first, furtherBytes), first, () -> {
+        replace(RecordFormat.of(first, furtherBytes), first, () -> {
             for (final ByteSource record : further) {
                 write(record);
             }
         });
     }
 
-    /** Replaces the file in one step by one in this format with another first record. Fails if it is damaged. */
-    public void replaceFirst(final int number, final byte[] first) throws IOException {
+    /** Replaces the file in one step by one with another first record. Fails if it is damaged. */
+    public void replaceFirst(final byte[] first) throws IOException {
         final AtomicLong furtherBytes = new AtomicLong();
         readFurther(record -> furtherBytes.addAndGet(RecordFormat.HEADER_BYTES + (long) record.remainingBytes()));
         replace(
-                RecordFormat.of(number, first, furtherBytes.get()),
+                RecordFormat.of(first, furtherBytes.get()),
                 first,
                 () -> readFurther(record -> {
                     try {
@@ -178,7 +194,7 @@ public final class RecordFile {
 
     private void readFurther(final Consumer<ByteSource> records) throws IOException {
         final AtomicLong count = new AtomicLong();
-        final Found found = readExisting((record, number) -> {
+        final Found found = readExisting(stored -> stored, record -> {
             if (count.incrementAndGet() > 1) {
                 records.accept(record);
             }
@@ -191,7 +207,7 @@ public final class RecordFile {
     private void replace(final RecordFormat newFormat, final byte[] first, final FurtherRecords further)
             throws IOException {
         close();
-        final String next = name + ".next";
+        final String next = name + NEXT_ENDING;
         file = disk.open(next);
         try {
             fill(newFormat, first, further);
@@ -215,7 +231,7 @@ public final class RecordFile {
     /** Deletes the file. Copies that were kept for an operator remain. */
     public void delete() throws IOException {
         close();
-        disk.delete(name + ".next");
+        disk.delete(name + NEXT_ENDING);
         if (disk.exists(name)) {
             disk.delete(name);
             disk.syncDirectory();

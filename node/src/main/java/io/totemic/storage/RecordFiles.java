@@ -18,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -150,9 +149,7 @@ public final class RecordFiles {
         return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
                 () -> {
                     try {
-                        return ready.names().stream()
-                                .filter(name -> name.endsWith(ENDING))
-                                .toList();
+                        return namesOn(ready);
                     } catch (final IOException e) {
                         throw new UncheckedIOException(e);
                     }
@@ -160,22 +157,24 @@ public final class RecordFiles {
                 ready));
     }
 
+    /** The same for a disk that is not mounted yet. Blocks. */
+    static List<String> namesOn(final Disk disk) throws IOException {
+        return disk.names().stream().filter(name -> name.endsWith(ENDING)).toList();
+    }
+
     /** The length of the file with this name; 0 if there is none. */
     public CompletionStage<Long> lengthOf(final String name) {
         return withOther(name, RecordFile::lengthBytes);
     }
 
-    /**
-     * Decodes the first record of a file, with the number of its format. Empty if there is no
-     * intact record. Reads the whole file.
-     */
-    public <T> CompletionStage<Optional<T>> readFirst(final String name, final BiFunction<byte[], Integer, T> decode) {
+    /** Decodes the first record of a file. Empty if there is no intact record. Reads the whole file. */
+    public <T> CompletionStage<Optional<T>> readFirst(final String name, final Function<byte[], T> decode) {
         return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
                 () -> {
                     final List<T> first = new ArrayList<>();
-                    new RecordFile(ready, name).readInPieces((record, format) -> {
+                    new RecordFile(ready, name).readInPieces(record -> {
                         if (first.isEmpty()) {
-                            first.add(decode.apply(record.takeRest(), format));
+                            first.add(decode.apply(record.takeRest()));
                         }
                     });
                     return first.stream().findFirst();

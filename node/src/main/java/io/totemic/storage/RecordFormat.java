@@ -14,12 +14,12 @@ import java.util.zip.Checksum;
  * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
  *
  * <pre>
- * file     "TOTEMLOG", format i32, synced length i64, salt i32, checksum of these i32; records; zeros
+ * file     "TOTEMLOG", format i32 = 2, synced length i64, salt i32, checksum of these i32; records; zeros
  * record   mark i32, length i32, checksum of the content i32, checksum of salt, offset and the last two i32; content
  * </pre>
  *
- * <p>In format 2, a record is written only over zeros that are synced, and at least the length of a record's header
- * remains of them. Its users may also give the records another content than in format 1.
+ * <p>A record is written only over zeros that are synced, and at least the length of a record's header
+ * remains of them.
  *
  * <p>Every later format keeps the length of the file's header, and the places of format and checksum in it.
  *
@@ -28,8 +28,7 @@ import java.util.zip.Checksum;
  */
 record RecordFormat(int number, long syncedBytes, int salt) {
 
-    static final int FIRST = 1;
-    static final int LATEST = 2;
+    static final int PRESENT = 2;
     static final int FILE_HEADER_BYTES = 28;
     static final int HEADER_BYTES = 16;
 
@@ -43,9 +42,9 @@ record RecordFormat(int number, long syncedBytes, int salt) {
     private static final int MARK = 0xD752_4543;
 
     /** For a file that begins with this record, and then has so many bytes of further records with their headers. */
-    static RecordFormat of(final int number, final byte[] first, final long furtherBytes) {
+    static RecordFormat of(final byte[] first, final long furtherBytes) {
         return new RecordFormat(
-                number, furtherBytes + FILE_HEADER_BYTES + HEADER_BYTES + first.length, checksum(first));
+                PRESENT, furtherBytes + FILE_HEADER_BYTES + HEADER_BYTES + first.length, checksum(first));
     }
 
     /** Reads the header of a file; empty if it is damaged. */

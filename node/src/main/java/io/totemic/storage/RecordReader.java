@@ -4,12 +4,13 @@
  */
 package io.totemic.storage;
 
+import io.totemic.migration.FileBytes;
 import io.totemic.protocol.ByteSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.function.ObjIntConsumer;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /** Reads the records of a file up to the first that is not intact, and tells a torn write from damage. */
@@ -24,7 +25,7 @@ final class RecordReader {
         }
     }
 
-    private final Disk.File file;
+    private final FileBytes file;
     private final RecordFormat format;
     private final long sizeBytes;
     private final int sectorBytes;
@@ -32,7 +33,7 @@ final class RecordReader {
     private long offset = RecordFormat.FILE_HEADER_BYTES;
 
     private RecordReader(
-            final Disk.File file, final RecordFormat format, final int sectorBytes, final Runnable onProgress)
+            final FileBytes file, final RecordFormat format, final int sectorBytes, final Runnable onProgress)
             throws IOException {
         this.onProgress = onProgress;
         this.sectorBytes = sectorBytes;
@@ -43,10 +44,7 @@ final class RecordReader {
 
     /** See {@link RecordFile#read}. */
     static RecordFile.Found read(
-            final Disk.File file,
-            final int sectorBytes,
-            final Runnable onProgress,
-            final ObjIntConsumer<ByteSource> records)
+            final FileBytes file, final int sectorBytes, final Runnable onProgress, final Consumer<ByteSource> records)
             throws IOException {
         final RecordFormat format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
                 ? null
@@ -55,9 +53,14 @@ final class RecordReader {
         if (format == null) {
             return new RecordFile.Found(RecordFile.Condition.DAMAGED, "its header does not match its checksum");
         }
-        if (format.number() < RecordFormat.FIRST || format.number() > RecordFormat.LATEST) {
+        if (format.number() > RecordFormat.PRESENT) {
             throw new IllegalStateException("its format is " + format.number() + ", must be at most "
-                    + RecordFormat.LATEST + "; a later build has written it");
+                    + RecordFormat.PRESENT + "; a later build has written it");
+        }
+        if (format.number() < RecordFormat.PRESENT) {
+            return new RecordFile.Found(
+                    RecordFile.Condition.DAMAGED,
+                    "it has format " + format.number() + ", and was not migrated at the start");
         }
         final RecordReader reader = new RecordReader(file, format, sectorBytes, onProgress);
         final RecordFile.Condition condition = reader.readRecords(records);
@@ -69,17 +72,17 @@ final class RecordReader {
     }
 
     /** Passes on the intact records, and says what follows them. */
-    private RecordFile.Condition readRecords(final ObjIntConsumer<ByteSource> records) throws IOException {
+    private RecordFile.Condition readRecords(final Consumer<ByteSource> records) throws IOException {
         try {
             for (ByteSource content = next(); content != null; content = next()) {
                 final long length = content.remainingBytes();
-                records.accept(content, format.number());
+                records.accept(content);
                 offset += RecordFormat.HEADER_BYTES + length;
             }
         } catch (final ReadFailure failure) {
             throw failure.getCause();
         }
-        if (offset < format.syncedBytes() || (format.number() > RecordFormat.FIRST && !canBeTorn())) {
+        if (offset < format.syncedBytes() || !canBeTorn()) {
             return RecordFile.Condition.DAMAGED;
         }
         final byte[] rest = file.read(offset, (int) Math.min(RecordFormat.HEADER_BYTES, sizeBytes - offset));

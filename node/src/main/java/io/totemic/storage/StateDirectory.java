@@ -82,7 +82,7 @@ public final class StateDirectory implements AutoCloseable {
                 stateFiles,
                 config,
                 own.node(),
-                !own.stateFiles().isEmpty(),
+                new FileDisk(own.replicas(), blocking),
                 WriteExecutors.of(blocking, () -> isClosed),
                 StateDirectory::timeOfDayMs);
         new FileRingIdStore(stateFiles, own.node(), blocking, StateDirectory::timeOfDayMs).requireWritable();
@@ -138,7 +138,7 @@ public final class StateDirectory implements AutoCloseable {
      * id, the roster would deny this node quorum.
      */
     private void refuseToSplitOff(final ClusterConfig config) throws IOException {
-        final StateFiles files = StateFiles.in(own.directory());
+        final StateFiles files = MigratedFiles.in(own.directory());
         if (config.nodeList().nodes().size() > 1
                 || new RosterFile(files, own.node()).read().record().isPresent()) {
             return;

@@ -10,7 +10,6 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.CheckedFile;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.FileRingIdStore;
-import io.totemic.membership.RepeatedWrite;
 import io.totemic.membership.RingIdStore;
 import io.totemic.membership.StateFileException;
 import io.totemic.membership.StateFiles;
@@ -55,9 +54,9 @@ public record StoredState(
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     /**
-     * Opens the files of this node. Blocks.
+     * Migrates and opens the files of this node. Blocks.
      *
-     * @param hasDurableState whether the node has files of durable replicas
+     * @param replicas the files of its durable replicas
      * @param timeOfDayMs see {@link FileRingIdStore}
      * @throws UncheckedIOException if a file cannot be read or written, or the durable state is that of another cluster
      */
@@ -65,12 +64,14 @@ public record StoredState(
             final StateFiles files,
             final ClusterConfig config,
             final NodeId self,
-            final boolean hasDurableState,
+            final Disk replicas,
             final WriteExecutors executors,
             final LongSupplier timeOfDayMs) {
         final RosterFile roster = new RosterFile(files, self);
         final LivesFile livesFile = new LivesFile(files, self);
+        final boolean hasDurableState;
         try {
+            hasDurableState = !RecordFiles.namesOn(replicas).isEmpty();
             final Optional<String> foreign = foreignness(roster, config);
             if (foreign.isPresent() && hasDurableState) {
                 throw new IOException(
@@ -81,7 +82,8 @@ public record StoredState(
                 setRosterAside(files, self, ending);
                 MAIN.warn("{}. It is set aside with the ending {}", foreign.get(), ending);
             }
-            migrate(roster, livesFile);
+            DirectoryMigration.run(files, replicas, self);
+            check(roster, livesFile);
         } catch (final IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
@@ -159,41 +161,33 @@ public record StoredState(
                 FilePromiseStore.fileForClients(files, node));
     }
 
-    /** Each file is replaced in one step by one that all builds read, so this may be interrupted anywhere. */
-    private static void migrate(final RosterFile roster, final LivesFile lives) {
+    /** Logs damage, and brings the marker of the roster up to date. */
+    private static void check(final RosterFile roster, final LivesFile lives) {
         final RosterFile.Found found = roster.read();
         final FileCondition ofMarker = roster.marker().condition();
         for (final CheckedFile file : checkedFiles(roster.files(), roster.node())) {
             if (file.condition() == FileCondition.DAMAGED) {
                 MAIN.error("{} is damaged, and ignored", file);
             }
-            write(file.toString(), file::migrate);
         }
-        if (found.record().isPresent()
-                && (found.condition() == FileCondition.UNCHECKED
-                        || ofMarker != FileCondition.INTACT
-                        || !roster.isMarked(found.record().get()))) {
-            write(roster.toString(), () -> roster.write(found.record().get(), found.clusterName()));
-        }
-        final LivesFile.Found lived = lives.read();
-        if (lived.condition() == FileCondition.UNCHECKED) {
-            write(lives.toString(), () -> lives.write(lived.lives()));
-        }
-        final Optional<ClusterId> cluster = lived.lives().values().stream()
+        found.record()
+                .filter(record -> !roster.isMarked(record))
+                .ifPresent(record -> mark(roster, record.identity().cluster(), record.number()));
+        final Optional<ClusterId> cluster = lives.read().lives().values().stream()
                 .max(Comparator.comparingLong(LifeStore.Life::ringSeq))
                 .map(LifeStore.Life::cluster)
                 .filter(ClusterId::isKnown);
         if (found.record().isEmpty() && ofMarker != FileCondition.INTACT && cluster.isPresent()) {
             // The node has served in a cluster, so it has lost its roster, and is not new.
-            write(roster.marker().toString(), () -> roster.mark(cluster.get(), 0));
+            mark(roster, cluster.get(), 0);
         }
     }
 
-    private static void write(final String path, final RepeatedWrite.Write write) {
+    private static void mark(final RosterFile roster, final ClusterId cluster, final long number) {
         try {
-            write.run();
+            roster.mark(cluster, number);
         } catch (final IOException e) {
-            throw new StateFileException(path, e);
+            throw new StateFileException(roster.marker().toString(), e);
         }
     }
 

@@ -73,8 +73,9 @@ final class FileLifeStoreTest {
     }
 
     @Test
-    void shouldReadFormatOne() throws IOException {
+    void shouldReadFormatOneAfterItsMigration() throws IOException {
         Files.writeString(directory.resolve("lives_2"), "totemic lives 1\n8 c orders\n");
+        DirectoryMigration.run(StateFiles.in(directory), new FileDisk(directory, Runnable::run), SELF);
 
         assertThat(store().load("orders")).isEqualTo(new LifeStore.Life(8, 12));
         assertThat(store().load("other")).isEqualTo(LifeStore.Life.NONE);

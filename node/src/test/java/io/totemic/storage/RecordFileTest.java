@@ -11,7 +11,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.protocol.ByteSource;
 import io.totemic.storage.RecordFile.Condition;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,10 +43,10 @@ final class RecordFileTest {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The bytes of a file of format 1 with four records, without the zeros after them. */
+    /** The bytes of a file with four records, without the zeros after them. */
     private byte[] written() throws IOException {
         final RecordFile file = file();
-        file.replace(1, bytes("label"), List.of(ByteSource.of(bytes(""))));
+        file.replace(bytes("label"), List.of(ByteSource.of(bytes(""))));
         file.append(List.of(bytes("first")));
         file.append(List.of(bytes("second")));
         file.close();
@@ -86,20 +85,6 @@ final class RecordFileTest {
 
             assertThat(read(damaged).condition()).as("byte %d", offset).isEqualTo(Condition.DAMAGED);
             assertThat(records).isEqualTo(List.of("label", "", "first").subList(0, records.size()));
-        }
-    }
-
-    @Test
-    void shouldCutOffALastRecordThatIsTornAtAnyByte() throws IOException {
-        final byte[] intact = written();
-        final int end = intact.length;
-        final int start = end - "second".length() - RecordFormat.HEADER_BYTES;
-        final RecordFormat format = RecordFormat.decode(Arrays.copyOf(intact, RecordFormat.FILE_HEADER_BYTES))
-                .orElseThrow();
-        ByteBuffer.wrap(intact).put(format.syncedUpTo(start).fileHeader());
-        for (int length = start + 1; length < end; length++) {
-            assertThat(read(Arrays.copyOf(intact, length)).condition()).isEqualTo(Condition.TORN);
-            assertThat(records).containsExactly("label", "", "first");
         }
     }
 
@@ -163,10 +148,10 @@ final class RecordFileTest {
         final RecordFile file = file();
         final AtomicInteger pieces = new AtomicInteger();
         file.onProgress(pieces::incrementAndGet);
-        file.replace(1, bytes("label"), List.of(ByteSource.of(content)));
+        file.replace(bytes("label"), List.of(ByteSource.of(content)));
         file.append(List.of(Arrays.copyOf(content, 7), Arrays.copyOfRange(content, 7, content.length)));
         assertThat(pieces).hasValue(1 + 6 + 6);
-        file.replaceFirst(2, bytes("another label"));
+        file.replaceFirst(bytes("another label"));
         file.close();
 
         final List<byte[]> found = new ArrayList<>();
@@ -203,7 +188,7 @@ final class RecordFileTest {
 
         assertThat(read(damaged).condition()).isEqualTo(Condition.DAMAGED);
         assertThat(records).containsExactly("label");
-        assertThatThrownBy(() -> file().replaceFirst(2, bytes("other"))).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> file().replaceFirst(bytes("other"))).hasMessageContaining("is damaged");
         assertThat(onDisk()).isEqualTo(damaged);
     }
 
@@ -213,7 +198,7 @@ final class RecordFileTest {
         file.replace(List.of(new byte[3 * RecordFormat.PIECE_BYTES]));
         file.close();
 
-        final RecordFile.Found found = file().readInPieces((record, format) -> {
+        final RecordFile.Found found = file().readInPieces(record -> {
             assertThatCode(() -> Files.write(directory.resolve(NAME), new byte[100]))
                     .doesNotThrowAnyException();
             record.takeRest();

@@ -91,7 +91,16 @@ final class StoredStateTest {
     }
 
     private StoredState open(final StateFiles files) {
-        return StoredState.open(files, config("shop", 1), SELF, false, AT_ONCE, () -> 0);
+        return StoredState.open(files, config("shop", 1), SELF, replicas(), AT_ONCE, () -> 0);
+    }
+
+    private Disk replicas() {
+        return new FileDisk(directory.resolve("replicas_1"), Runnable::run);
+    }
+
+    private Path addDurableState() throws IOException {
+        return Files.createFile(
+                Files.createDirectory(directory.resolve("replicas_1")).resolve("orders.state"));
     }
 
     private StateFiles copyOf(final String commit) throws IOException {
@@ -147,7 +156,8 @@ final class StoredStateTest {
         final Optional<RosterRecord> roster =
                 files.read("roster_1").map(bytes -> RosterRecord.decode(bytes).orElseThrow());
         final Map<String, LifeStore.Life> lives =
-                new LivesFile(files, SELF).read().lives();
+                new LivesFile(new MigratedFiles(files), SELF).read().lives();
+        assertThat(lives.isEmpty()).isEqualTo(roster.isEmpty());
         assertThatThrownBy(() -> open(new DyingFiles(files, new AtomicInteger(writes))))
                 .hasRootCauseMessage("killed");
 
@@ -212,11 +222,13 @@ final class StoredStateTest {
     void shouldSetAForeignRosterAsideUnlessThereIsData() throws IOException {
         final StateFiles files = StateFiles.in(directory);
         new RosterFile(files, SELF).write(RECORD, "trial");
+        final Path state = addDurableState();
 
-        assertThatThrownBy(() -> StoredState.open(files, config("shop", 3), SELF, true, AT_ONCE, () -> 0))
+        assertThatThrownBy(() -> StoredState.open(files, config("shop", 3), SELF, replicas(), AT_ONCE, () -> 0))
                 .hasMessageContainingAll(
                         "'trial'", "totemic state adopt " + Shown.word(directory), "totemic state set-aside");
-        final RosterStore rosters = StoredState.open(files, config("shop", 3), SELF, false, AT_ONCE, () -> 0)
+        Files.delete(state);
+        final RosterStore rosters = StoredState.open(files, config("shop", 3), SELF, replicas(), AT_ONCE, () -> 0)
                 .rosters();
 
         assertThat(rosters.load()).isEmpty();
@@ -231,9 +243,11 @@ final class StoredStateTest {
         final StateFiles files = StateFiles.in(directory);
         final ClusterId cluster = new ClusterId(clusterOfData);
         new RosterFile(files, SELF).write(RECORD, "shop");
-        new LivesFile(files, SELF).write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, cluster))));
+        new LivesFile(files, SELF)
+                .write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, cluster))), Optional.empty());
+        addDurableState();
         final WriteExecutors hungDisk = new WriteExecutors(never -> {}, never -> {});
-        final RosterStore rosters = StoredState.open(files, config("shop", 1), SELF, true, hungDisk, () -> 0)
+        final RosterStore rosters = StoredState.open(files, config("shop", 1), SELF, replicas(), hungDisk, () -> 0)
                 .rosters();
 
         assertThat(rosters.hasReplicatedData()).isEqualTo(isClaimed);

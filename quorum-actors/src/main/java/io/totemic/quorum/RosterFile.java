@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * <pre>
  * roster_N    the record as it is on the wire, with format u32 = 2 at byte 4 and the checksum of the file at byte 12,
- *             where format 1 has zeros that its readers skip. Once there is an identity, that follows: id u64,
+ *             where the wire has zeros. Once there is an identity, that follows: id u64,
  *             ring sequence u64, whether it is settled u8, and the name of the cluster in UTF-8
  * cluster_N   a {@link CheckedFile}: id u64, number of the roster u64
  * </pre>
@@ -92,11 +92,10 @@ public record RosterFile(StateFiles files, NodeId node) {
         final int checksum = buffer.getInt(CHECKSUM_OFFSET);
         final int size = buffer.getInt(SIZE_OFFSET);
         buffer.putInt(CHECKSUM_OFFSET, 0);
-        final boolean isUnchecked = format == 0 && checksum == 0 && size == bytes.length;
-        if (!isUnchecked && checksum != CheckedFile.checksum(name(), bytes, bytes.length)) {
+        if (checksum != CheckedFile.checksum(name(), bytes, bytes.length)) {
             return damaged;
         }
-        if (!isUnchecked && format != CheckedFile.FORMAT) {
+        if (format != CheckedFile.FORMAT) {
             return Found.damaged("has format " + format + ", which a later build has written");
         }
         if (size != bytes.length && (size < HEADER_BYTES || size > bytes.length - IDENTITY_BYTES)) {
@@ -107,7 +106,7 @@ public record RosterFile(StateFiles files, NodeId node) {
                 : Identity.NONE;
         return RosterRecord.decode(Arrays.copyOf(bytes, size))
                 .map(record -> new Found(
-                        isUnchecked ? FileCondition.UNCHECKED : FileCondition.INTACT,
+                        FileCondition.INTACT,
                         Optional.of(record.of(identity)),
                         StandardCharsets.UTF_8.decode(buffer).toString(),
                         ""))

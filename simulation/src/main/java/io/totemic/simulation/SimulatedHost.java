@@ -146,14 +146,12 @@ public final class SimulatedHost {
     /** Opens the state directory for a start; empty if the node refuses it. */
     Optional<StoredState> open(final Executor blocking) {
         refusal = "";
-        final boolean hasDurableState =
-                disk.replicas().copy().keySet().stream().anyMatch(name -> name.endsWith(".state"));
         try {
             return Optional.of(StoredState.open(
                     files(),
                     config,
                     node,
-                    hasDurableState,
+                    replicaFiles(),
                     new WriteExecutors(
                             blocking,
                             write -> scheduling.schedule(WriteExecutors.PAUSE_NS, () -> blocking.execute(write))),

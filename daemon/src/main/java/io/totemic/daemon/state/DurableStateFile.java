@@ -5,6 +5,7 @@
 package io.totemic.daemon.state;
 
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.storage.FileDisk;
@@ -25,16 +26,16 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param problem what is wrong with the file; empty if nothing is
  */
 record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, String problem) {
-    /** Reads the whole file, and checks each record. */
-    static DurableStateFile read(final Path path) {
+    /** Reads a whole file of this node, and checks each record. Changes nothing. */
+    static DurableStateFile read(final Path path, final NodeId node) {
         final List<StateLabel> label = new ArrayList<>();
         final AtomicLong records = new AtomicLong();
         final AtomicLong epoch = new AtomicLong();
         String problem;
         try {
-            final RecordFile.Found found = open(path).readInPieces((record, format) -> {
+            final RecordFile.Found found = open(path).readAsMigrated(node, record -> {
                 if (label.isEmpty()) {
-                    label.add(StateLabel.decode(record.takeRest(), format));
+                    label.add(StateLabel.decode(record.takeRest()));
                     epoch.set(label.get(0).version().epoch());
                 } else if (records.incrementAndGet() > 1) {
                     // The snapshot is followed by entries.
@@ -58,13 +59,13 @@ record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, Strin
         return label.map(known -> known.set().cluster()).orElse(ClusterId.NONE);
     }
 
-    /** Replaces the file in one step by one with the same state, which belongs to no cluster and no node. */
+    /** Replaces the migrated file in one step by one with the same state, which belongs to no cluster and no node. */
     void adopt() throws IOException {
         final RecordFile file = open(path);
         final StateLabel adopted =
                 label.orElseThrow(() -> new IOException(path + " " + problem)).adopted();
         try {
-            file.replaceFirst(adopted.format(), adopted.encode());
+            file.replaceFirst(adopted.encode());
         } catch (final UncheckedIOException e) {
             throw e.getCause();
         } finally {

@@ -12,6 +12,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.replicated.engine.Backup;
 import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.storage.FileDisk;
+import io.totemic.storage.MigratedFiles;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.RecordFile;
 import io.totemic.storage.RecordFiles;
@@ -112,7 +113,7 @@ final class Restoration {
         final StateLabel label = Backup.labelOf(taken.group(), taken.version().restored(takenAtMs, skipped));
         final RecordFile file = new RecordFile(new FileDisk(staging, Runnable::run), RecordFiles.nameOf(label.group()));
         try {
-            file.replace(label.format(), label.encode(), List.of(snapshot));
+            file.replace(label.encode(), List.of(snapshot));
         } finally {
             file.close();
         }
@@ -149,7 +150,7 @@ final class Restoration {
 
     /** The next ring of this node gets a greater sequence. The caller has the lock of the folder. */
     static void raiseRingSequence(final NodeFolder folder, final long ringSeq) throws IOException {
-        final CheckedFile file = FileRingIdStore.fileOf(StateFiles.in(folder.directory()), folder.node());
+        final CheckedFile file = FileRingIdStore.fileOf(MigratedFiles.in(folder.directory()), folder.node());
         // Without this file, the node takes the time of its start, which is later than now.
         if (file.read().map(ByteBuffer::getLong).orElseGet(StateDirectory::timeOfDayMs) < ringSeq) {
             file.write(content -> content.putLong(ringSeq));

@@ -7,7 +7,6 @@ package io.totemic.daemon.state;
 import io.totemic.config.ClusterConfig;
 import io.totemic.daemon.host.HostReset;
 import io.totemic.membership.FileCondition;
-import io.totemic.membership.StateFiles;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.quorum.RosterFile;
@@ -20,6 +19,7 @@ import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.settings.NodeSettings;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.LivesFile;
+import io.totemic.storage.MigratedFiles;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StoredState;
 import java.io.IOException;
@@ -33,6 +33,7 @@ import java.util.Optional;
 /** Reads and checks the files of one node id in a state directory, and changes nothing. */
 public final class StateInspection {
     private final NodeFolder folder;
+    private final MigratedFiles files;
     private final List<String> lines = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
@@ -42,7 +43,7 @@ public final class StateInspection {
 
     StateInspection(final NodeFolder folder, final Optional<ConfigFile> configFile) throws IOException {
         this.folder = folder;
-        final StateFiles files = StateFiles.in(folder.directory());
+        files = MigratedFiles.in(folder.directory());
         final RosterFile file = new RosterFile(files, folder.node());
         final RosterFile.Found roster = file.read();
         lines.add("Node " + folder.node() + " in " + folder.directory() + (folder.isInUse() ? ", running" : ""));
@@ -55,7 +56,7 @@ public final class StateInspection {
                 lives.condition(),
                 String.join(", ", lives.lives().keySet()));
         for (final Path path : folder.stateFiles()) {
-            describe(DurableStateFile.read(path), roster.identity(), lives.lives());
+            describe(DurableStateFile.read(path, folder.node()), roster.identity(), lives.lives());
         }
         final Optional<String> foreign = configFile.flatMap(known -> StoredState.foreignness(file, known.config()));
         if (foreign.isPresent() && folder.stateFiles().isEmpty()) {
@@ -126,8 +127,8 @@ public final class StateInspection {
         final String detail = content.isEmpty() ? "" : ": " + content;
         switch (condition) {
             case ABSENT -> {}
-            case UNCHECKED -> row(name, "without a checksum until the next start" + detail);
-            case INTACT -> row(name, "intact" + detail);
+            case INTACT ->
+                row(name, (files.isOld(name) ? "without a checksum until the next start" : "intact") + detail);
             case DAMAGED -> {
                 row(name, "DAMAGED");
                 problems.add(folder.directory().resolve(name) + " is damaged. The node starts without it");
@@ -163,9 +164,10 @@ public final class StateInspection {
 
     private static String summary(final StateLabel label) {
         final ReplicaSet set = label.set();
-        return label.group() + (label.isAdopted() ? ", adopted" : "")
+        return label.group()
+                + (label.isAdopted() ? ", adopted" : "")
                 + (set.cluster().isKnown() ? ", of cluster " + set.cluster() : "")
-                + (set.nodes().isEmpty() ? "" : ", on nodes " + set.nodes()) + ", format " + label.format();
+                + (set.nodes().isEmpty() ? "" : ", on nodes " + set.nodes());
     }
 
     private void row(final String name, final String text) {

@@ -7,6 +7,9 @@ package io.totemic.daemon.state;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.RosterFile;
+import io.totemic.storage.DirectoryMigration;
+import io.totemic.storage.FileDisk;
+import io.totemic.storage.MigratedFiles;
 import io.totemic.storage.NodeFolder;
 import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StateLock;
@@ -30,7 +33,7 @@ final class StateRepair implements AutoCloseable {
     StateRepair(final NodeFolder folder, final PrintWriter out) throws IOException {
         this.folder = folder;
         this.out = out;
-        roster = new RosterFile(StateFiles.in(folder.directory()), folder.node());
+        roster = new RosterFile(MigratedFiles.in(folder.directory()), folder.node());
         for (final Path file : List.of(folder.replicas(), folder.directory().resolve(roster.name()))) {
             // The node could not read the files of another user.
             if (Files.exists(file) && !Files.getOwner(file).equals(Files.getOwner(Path.of("/proc/self")))) {
@@ -42,13 +45,16 @@ final class StateRepair implements AutoCloseable {
 
     /** The node forgets its cluster, and its durable states belong to the next one that it is part of. */
     void adopt() throws IOException {
-        final List<DurableStateFile> files =
-                folder.stateFiles().stream().map(DurableStateFile::read).toList();
+        final List<DurableStateFile> files = folder.stateFiles().stream()
+                .map(path -> DurableStateFile.read(path, folder.node()))
+                .toList();
         for (final DurableStateFile file : files) {
             if (!file.problem().isEmpty()) {
                 throw new IOException(file.path() + " " + file.problem() + ". Adopt the state on another node");
             }
         }
+        DirectoryMigration.run(
+                StateFiles.in(folder.directory()), new FileDisk(folder.replicas(), Runnable::run), folder.node());
         for (final DurableStateFile file : files) {
             file.adopt();
             out.println("Adopted " + file.label().orElseThrow().group());
@@ -72,7 +78,7 @@ final class StateRepair implements AutoCloseable {
             throw new IOException("node " + folder.node() + " does not know its cluster: leave out --foreign");
         }
         for (final Path path : folder.stateFiles()) {
-            if (!DurableStateFile.read(path).cluster().equals(own)) {
+            if (!DurableStateFile.read(path, folder.node()).cluster().equals(own)) {
                 move(path);
             }
         }

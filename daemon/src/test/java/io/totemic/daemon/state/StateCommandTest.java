@@ -124,10 +124,10 @@ final class StateCommandTest {
     @Test
     void shouldFindAStateFromAnEarlierRing() throws IOException {
         final LivesFile lives = new LivesFile(StateFiles.in(directory), NODE);
-        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 8))));
+        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 8))), Optional.empty());
         assertThat(run("verify")).doesNotContain("is older");
 
-        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 12))));
+        lives.write(new TreeMap<>(Map.of("own", new LifeStore.Life(4, 12))), Optional.empty());
         assertThat(run("verify")).contains("own.state is older");
     }
 }

@@ -19,23 +19,26 @@ import io.totemic.replicated.engine.core.Version;
 import io.totemic.simulation.MemoryFiles;
 import io.totemic.storage.LifeStore;
 import io.totemic.storage.LivesFile;
+import io.totemic.storage.MigratedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The roster, the lives and the label of a durable state, which a disk may damage. Each input is tried as all three.
+ * The roster, the lives and the label of a durable state, which a disk may damage. Each input is tried as all three,
+ * through the steps of the migration.
  */
 final class StateDirectoryTarget implements FuzzTarget {
     private static final NodeId NODE = NodeId.of(1);
     private static final ClusterId CLUSTER = new ClusterId(4711);
 
     private final MemoryFiles files = new MemoryFiles();
-    private final RosterFile roster = new RosterFile(files, NODE);
-    private final LivesFile lives = new LivesFile(files, NODE);
+    private final RosterFile roster = new RosterFile(new MigratedFiles(files), NODE);
+    private final LivesFile lives = new LivesFile(new MigratedFiles(files), NODE);
 
     @Override
     public boolean decode(final byte[] input) throws IOException {
@@ -48,7 +51,7 @@ final class StateDirectoryTarget implements FuzzTarget {
             Expect.that(roster.read().condition() == FileCondition.INTACT, "a roster that is written again is intact");
         }
         final LivesFile.Found lived = lives.read();
-        lives.write(lived.lives());
+        lives.write(lived.lives(), lived.census());
         Expect.that(lives.read().lives().equals(lived.lives()), "lives that are written again are the same");
         return isLabel(input) || found.record().isPresent() || lived.condition() != FileCondition.DAMAGED;
     }
@@ -56,11 +59,11 @@ final class StateDirectoryTarget implements FuzzTarget {
     private static boolean isLabel(final byte[] input) {
         final StateLabel label;
         try {
-            label = StateLabel.decode(input, 2);
+            label = StateLabel.decode(input);
         } catch (final IllegalArgumentException refused) {
             return false;
         }
-        Expect.that(StateLabel.decode(label.encode(), 2).equals(label), "a label that is written again is the same");
+        Expect.that(StateLabel.decode(label.encode()).equals(label), "a label that is written again is the same");
         return true;
     }
 
@@ -69,7 +72,7 @@ final class StateDirectoryTarget implements FuzzTarget {
         final RosterRecord record = RosterRecord.first(new Roster(new TreeMap<>(Map.of(NODE, 1)), 1, TallyModes.PLAIN));
         try {
             roster.write(record.of(new Identity(CLUSTER, 8, true, false)), "shop");
-            lives.write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, CLUSTER))));
+            lives.write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, CLUSTER))), Optional.empty());
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * The file of a durable replica, which a disk may damage. A fuzzer rarely gets past a checksum, so each input is also
- * decoded as the content of a record.
+ * decoded as the content of a record. A file of format 1 passes through the migration.
  */
 final class StateFileTarget implements FuzzTarget {
 
@@ -54,8 +54,10 @@ final class StateFileTarget implements FuzzTarget {
     private boolean isFile(final byte[] input) throws IOException {
         Files.write(path, input);
         try {
-            final RecordFile.Found found =
-                    file().read(record -> Expect.that(record.length < input.length, "a record is part of its file"));
+            final RecordFile.Found found = file().readAsMigrated(
+                            MEMBER.node(),
+                            record -> Expect.that(
+                                    record.takeRest().length < input.length, "a record is part of its file"));
             return found.condition() != RecordFile.Condition.DAMAGED;
         } catch (final IllegalStateException ofLaterBuild) {
             return false;

@@ -8,6 +8,7 @@ import io.totemic.fuzz.AllocationBound;
 import io.totemic.fuzz.Expect;
 import io.totemic.fuzz.FuzzTarget;
 import io.totemic.protocol.NodeId;
+import io.totemic.storage.MigratedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -35,7 +36,7 @@ public final class RingIdFileTarget implements FuzzTarget {
             file = directory.resolve("ringid_" + NODE);
             directory.toFile().deleteOnExit();
             file.toFile().deleteOnExit();
-            store = new FileRingIdStore(StateFiles.in(directory), NODE, Runnable::run, () -> TIME_OF_DAY_MS);
+            store = new FileRingIdStore(MigratedFiles.in(directory), NODE, Runnable::run, () -> TIME_OF_DAY_MS);
         } catch (final IOException e) {
             throw new UncheckedIOException("a temporary directory cannot be made: " + e.getMessage(), e);
         }
@@ -45,7 +46,7 @@ public final class RingIdFileTarget implements FuzzTarget {
     public boolean decode(final byte[] input) throws IOException {
         Files.write(file, input);
         final boolean isSequence =
-                FileRingIdStore.fileOf(StateFiles.in(file.getParent()), NODE).condition() != FileCondition.DAMAGED;
+                FileRingIdStore.fileOf(MigratedFiles.in(file.getParent()), NODE).condition() != FileCondition.DAMAGED;
         Expect.that(
                 store.load()
                         == (isSequence

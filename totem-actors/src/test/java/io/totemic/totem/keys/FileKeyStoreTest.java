@@ -11,6 +11,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigException;
 import io.totemic.config.KeySource;
 import io.totemic.files.PrivateFiles;
+import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.crypto.ClusterKey;
 import io.totemic.protocol.message.KeyState;
@@ -66,7 +67,8 @@ class FileKeyStoreTest {
         Files.write(directory.resolve("keys"), new byte[11]);
         assertThat(store().load()).isEqualTo(KeyState.NONE);
 
-        Files.write(directory.resolve("keys"), new byte[] {0, 0, 0, 0, 0, 0, 0, -1, 1, 0, 2, 0});
+        FileKeyStore.fileOf(StateFiles.in(directory))
+                .write(content -> content.put(new byte[] {0, 0, 0, 0, 0, 0, 0, -1, 1, 0, 2, 0}));
         assertThat(store().load()).isEqualTo(new KeyState(0, 1, 2));
     }
 

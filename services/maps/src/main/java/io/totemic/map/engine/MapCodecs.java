@@ -67,7 +67,7 @@ import org.pcollections.TreePSet;
  * has fences to sweep has format 3, in which these follow: the number of sweeps i64, the lists of recent and of older
  * names, each after its length i32, and the highest swept token as a version.
  *
- * <p>Older builds ignore what follows the changes of a write, and what follows the version in a result.
+ * <p>None of these formats is an old one: the content of a state decides which it has, in a file and in a transfer.
  */
 final class MapCodecs {
 
@@ -333,7 +333,7 @@ final class MapCodecs {
                     .followedBy(ByteSource.of(Math.toIntExact(estimatedBytes(state)), () -> bytesOf(entries.next())));
         }
 
-        /** Older builds can read a state for as long as it has no fences. */
+        /** In the lowest format that can say all that the state has. */
         private static byte[] headerOf(final MapState state) {
             final List<Fence> fences = state.fences().tokens().entrySet().stream()
                     .map(each -> new Fence(each.getKey(), each.getValue()))

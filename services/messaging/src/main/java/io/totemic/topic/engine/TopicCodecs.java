@@ -31,7 +31,7 @@ import org.pcollections.TreePMap;
 
 /**
  * The bytes of a topic on the wire and on disk, which all later builds must read. A state has format 1 until a command
- * has named a confirmed place, so that builds without that capability can receive it.
+ * has named a confirmed place. So that is no old format: each new topic has it, in a file and in a transfer.
  */
 final class TopicCodecs {
 

@@ -24,7 +24,7 @@ import java.util.zip.CheckedInputStream;
  *
  * <pre>
  * "TOTEMBAK", format i32 = 1, time i64, number of states i32
- * each state: length i32, {@link StateLabel} in format 2, length i32, snapshot
+ * each state: length i32, {@link StateLabel}, length i32, snapshot
  * CRC-32C of all before it, i32
  * </pre>
  *
@@ -36,7 +36,6 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
     static final int FORMAT = 1;
 
     private static final int PIECE_BYTES = 64 * 1024;
-    private static final int LABEL_FORMAT = 2;
     private static final int LABEL_BYTES_MAX = 4096;
 
     /** One state, and the length that its codec has given it. */
@@ -51,7 +50,7 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
 
     /** The label of a state that any cluster may use. */
     public static StateLabel labelOf(final String group, final Version version) {
-        return new StateLabel(LABEL_FORMAT, version, 0, Optional.empty(), ReplicaSet.NONE, group);
+        return new StateLabel(version, 0, Optional.empty(), ReplicaSet.NONE, group);
     }
 
     /** Like {@link #read}, only to check the file. */
@@ -93,7 +92,7 @@ public record Backup(long takenAtMs, List<Backup.State> states) {
 
     private static State readState(final DataInputStream in, final long takenAtMs, final Receiver receiver)
             throws IOException {
-        final StateLabel label = StateLabel.decode(readFully(in, readLength(in, LABEL_BYTES_MAX)), LABEL_FORMAT);
+        final StateLabel label = StateLabel.decode(readFully(in, readLength(in, LABEL_BYTES_MAX)));
         final int length = readLength(in, Integer.MAX_VALUE);
         final int[] unread = {length};
         final ByteSource snapshot = ByteSource.of(length, () -> {

@@ -129,10 +129,6 @@ public final class BackupAttempt implements AutoCloseable {
                         + Reasons.named(nodes));
             }
         });
-        final Map<String, NodeSet> untold = new TreeMap<>(all.untold());
-        open.forEach(replica -> untold.remove(replica.status().group()));
-        untold.forEach((group, nodes) -> to.lacking.add(group + " is not open on this node, but on "
-                + Reasons.named(nodes) + ", whose build does not tell whether it is durable"));
         if (!all.silent().isEmpty()) {
             to.lacking.add(Reasons.named(all.silent()) + " did not tell which states are stored there");
         }

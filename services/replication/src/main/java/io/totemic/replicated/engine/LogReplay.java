@@ -125,9 +125,9 @@ final class LogReplay<S, C> {
                 file.lengthBytes());
     }
 
-    private void onRecord(final ByteSource content, final int format) {
+    private void onRecord(final ByteSource content) {
         if (label == null) {
-            label = StateLabel.decode(content.takeRest(), format);
+            label = StateLabel.decode(content.takeRest());
         } else if (!version.isKnown()) {
             onSnapshot(content);
         } else {

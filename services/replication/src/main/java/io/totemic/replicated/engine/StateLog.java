@@ -208,7 +208,7 @@ final class StateLog<S> {
             try (frozen) {
                 final ByteSource snapshot = frozen.encode();
                 final int length = snapshot.remainingBytes();
-                file.replace(label.format(), label.encode(), List.of(snapshot));
+                file.replace(label.encode(), List.of(snapshot));
                 return new Written(ofState, length);
             } catch (final FrozenState.GivenUp e) {
                 throw e.getCause();

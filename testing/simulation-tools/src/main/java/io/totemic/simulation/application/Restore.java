@@ -22,8 +22,6 @@ final class Restore implements Episode {
     private static final Duration LATER_MAX = Duration.ofSeconds(3);
 
     /** The format in which a replica exports its label. */
-    private static final int LABEL_FORMAT = 2;
-
     @Override
     public void play(final Cast cast) {
         final Stage stage = cast.stage();
@@ -87,7 +85,7 @@ final class Restore implements Episode {
                 try (FrozenState state = exported.state()) {
                     backup.add(new StateCommands.Saved(
                             status.group(),
-                            StateLabel.decode(exported.label(), LABEL_FORMAT).version(),
+                            StateLabel.decode(exported.label()).version(),
                             state.encode().takeRest(),
                             takenAtMs));
                 }

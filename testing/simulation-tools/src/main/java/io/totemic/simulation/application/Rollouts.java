@@ -46,9 +46,8 @@ final class Rollouts implements Episode {
     private static final Duration CALM_MAX = Duration.ofSeconds(2);
 
     /** The format in which a replica exports its label. */
-    private static final int LABEL_FORMAT = 2;
-
     private final List<Feature> features = new ArrayList<>();
+
     private final List<List<Feature>> releases = new ArrayList<>(List.of(List.of()));
     private final Map<NodeId, List<Feature>> installed = new TreeMap<>();
     private final Map<NodeInstance, FeatureUser> users = new LinkedHashMap<>();
@@ -256,8 +255,7 @@ final class Rollouts implements Episode {
 
     private void checkBackup(final BackupAttempt.Outcome outcome, final Feature feature, final int confirmations) {
         final Optional<ReplicaCommand.Exported> saved = outcome.states().stream()
-                .filter(state ->
-                        StateLabel.decode(state.label(), LABEL_FORMAT).group().equals(feature.group()))
+                .filter(state -> StateLabel.decode(state.label()).group().equals(feature.group()))
                 .findFirst();
         saved.ifPresent(state -> check(feature.mistakeIn(state.state(), confirmations)));
         stage.findings()

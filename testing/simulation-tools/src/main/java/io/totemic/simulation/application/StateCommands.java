@@ -78,13 +78,13 @@ final class StateCommands {
 
     private static void adopt(final Disk disk, final String name) throws IOException {
         final List<StateLabel> labels = new ArrayList<>();
-        new RecordFile(disk, name).readInPieces((record, format) -> {
+        new RecordFile(disk, name).readInPieces(record -> {
             if (labels.isEmpty()) {
-                labels.add(StateLabel.decode(record.takeRest(), format).adopted());
+                labels.add(StateLabel.decode(record.takeRest()).adopted());
             }
         });
         final RecordFile file = new RecordFile(disk, name);
-        file.replaceFirst(labels.get(0).format(), labels.get(0).encode());
+        file.replaceFirst(labels.get(0).encode());
         file.close();
     }
 
@@ -101,7 +101,7 @@ final class StateCommands {
                     Backup.labelOf(state.group, state.version.restored(state.takenAtMs, SKIPPED_REVISIONS));
             final RecordFile file = new RecordFile(host.replicaFiles(), RecordFiles.nameOf(state.group));
             try {
-                file.replace(label.format(), label.encode(), List.of(ByteSource.of(state.snapshot)));
+                file.replace(label.encode(), List.of(ByteSource.of(state.snapshot)));
                 file.close();
             } catch (final IOException e) {
                 throw new UncheckedIOException(e);

@@ -304,7 +304,7 @@ final class PeopleTest {
         final RecordFile file = new RecordFile(new FileDisk(folder, Runnable::run), "copy");
         final List<byte[]> records = new ArrayList<>();
         file.read(records::add);
-        records.set(0, StateLabel.decode(records.get(0), 2).adopted().encode());
+        records.set(0, StateLabel.decode(records.get(0)).adopted().encode());
         file.replace(records);
         file.close();
         clone.put(clone.firstKey(), Files.readAllBytes(copy));

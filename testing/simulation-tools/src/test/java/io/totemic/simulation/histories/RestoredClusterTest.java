@@ -75,7 +75,7 @@ final class RestoredClusterTest {
         try (FrozenState state = exported.state()) {
             return new Taken(
                     time,
-                    StateLabel.decode(exported.label(), 2).version(),
+                    StateLabel.decode(exported.label()).version(),
                     state.encode().takeRest());
         }
     }

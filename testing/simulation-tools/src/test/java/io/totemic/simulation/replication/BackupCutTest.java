@@ -63,7 +63,7 @@ final class BackupCutTest {
         exports.putAll(registry.export(List.of(groupOf(2)), cut));
         final List<Place> places = IntStream.range(0, MAPS)
                 .mapToObj(map -> cluster.await(exports.get(groupOf(map)), A_WHILE))
-                .map(state -> StateLabel.decode(state.label(), 2).version().place())
+                .map(state -> StateLabel.decode(state.label()).version().place())
                 .toList();
         cluster.runFor(Duration.ofMillis(100));
 
