@@ -189,7 +189,7 @@ class TopicTest(KeeperTest):
 
         self.intercept(self.client, lose)
         with self.client.lock(self.name):
-            with unittest.mock.patch.object(self.client, "_timeout", 0.3):
+            with unittest.mock.patch.object(self.client._context, "timeout", 0.3):
                 self.assertRaises(totemic.UnknownOutcomeError, topic.publish, "late")
             is_losing = False
         at_release = topic.last_place()

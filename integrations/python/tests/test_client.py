@@ -442,7 +442,7 @@ class TermTest(KeeperTest):
             return UNKNOWN
 
         self.intercept(self.client, delay)
-        with self.client.lock(self.name), unittest.mock.patch.object(self.client, "_timeout", 0.3):
+        with self.client.lock(self.name), unittest.mock.patch.object(self.client._context, "timeout", 0.3):
             self.assertRaises(totemic.UnknownOutcomeError, entries.put, "late", 1)
             self.assertRaises(totemic.UnknownOutcomeError, jobs.put, "late")
         self.assertEqual({send()["answer"] for send in astray}, {"not-done"})
@@ -453,7 +453,7 @@ class TermTest(KeeperTest):
         entries.put("first", 1)
         self.intercept(self.client, lambda url, name, fields, send: UNKNOWN if "once" in fields else send())
         lock = self.client.lock(self.name)
-        with unittest.mock.patch.object(self.client, "_timeout", 0.3), self.assertLogs("totemic", "WARNING"):
+        with unittest.mock.patch.object(self.client._context, "timeout", 0.3), self.assertLogs("totemic", "WARNING"):
             self.assertRaises(totemic.UnknownOutcomeError, entries.put, "key", 1)
             lock.release()
         self.other.lock(self.name, timeout=5).release()

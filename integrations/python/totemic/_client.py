@@ -171,9 +171,7 @@ class Client:
             self._context.writes.is_closed = True
             session = self._attachment.session
             locks = [lock for lock in session.locks.values() if self._context.writes.bind_to(lock)] if session else []
-        return not locks or (
-            not self._context.writes.is_interrupted() and all(map(self._context.writes.await_term, locks))
-        )
+        return not locks or (not self._context.writes.is_interrupted() and all(map(self._context.await_term, locks)))
 
     def _end_session(self, is_settled: bool) -> None:
         attachment = self._attachment

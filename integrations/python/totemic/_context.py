@@ -20,7 +20,7 @@ class Context:
         self.timeout = timeout
         self.prefix = prefix
         self.held: set[LockClaim] = set()
-        self.writes = Writes(attachment, timeout)
+        self.writes = Writes(attachment)
         self.lines = Lines()
         self._turns: dict[str, Turn] = {}
 
@@ -41,6 +41,9 @@ class Context:
         self.attachment.check_process()
         with self.attachment.changed:
             return [lock for lock in self.held if lock.thread is threading.current_thread()]
+
+    def await_term(self, lock: LockClaim) -> bool:
+        return self.writes.await_term(lock, self.timeout)
 
     def turn_of(self, state: str) -> Turn:
         self.attachment.check_process()

@@ -47,7 +47,7 @@ class Lock:
         """Turns this into a shared lock with a new token, after the writes that any thread has called under it."""
         self.check()
         context = self._context
-        if not context.writes.await_term(self._claim):
+        if not context.await_term(self._claim):
             raise NotDoneError(
                 f"{self.name!r} stays exclusive, because a write with an unknown outcome may still be made"
             )
@@ -93,7 +93,7 @@ class Lock:
     def _pass_on(self) -> None:
         """The lease is renewed during the wait, because the lock is still in its session."""
         attachment = self._context.attachment
-        if not self._context.writes.await_term(self._claim):
+        if not self._context.await_term(self._claim):
             LOG.warning("Releasing %r, although a write with an unknown outcome may still be made", self.name)
         with attachment.changed:
             self._claim.is_lost = True

@@ -74,10 +74,9 @@ class Write:
 class Writes:
     """The writes that may still be made. The orderly end of a term must not overtake those that were called in it."""
 
-    def __init__(self, standing: Standing, timeout: float) -> None:
+    def __init__(self, standing: Standing) -> None:
         self.is_closed = False
         self._changed = standing.changed
-        self._timeout = timeout
         self._open: set[Write] = set()
 
     def begin(self, write: Write) -> None:
@@ -123,7 +122,7 @@ class Writes:
             each.locks = [*each.locks, lock]
         return bool(writes)
 
-    def await_term(self, lock: LockClaim) -> bool:
+    def await_term(self, lock: LockClaim, timeout: float) -> bool:
         """Waits until each write of the term is made, or never will be. False if that is unknown after the timeout."""
         with self._changed:
             # The last attempt of a write may begin just before its deadline.
@@ -132,7 +131,7 @@ class Writes:
                 if now() >= deadline:
                     return False
                 self._changed.wait(min(deadline - now(), OVERDUE))
-        deadline = now() + self._timeout
+        deadline = now() + timeout
         in_order = sorted(self._of_term(lock), key=lambda each: each.request.number if each.request else 0)
         for last in {each.state: each for each in in_order}.values():
             with contextlib.suppress(TotemicError):
