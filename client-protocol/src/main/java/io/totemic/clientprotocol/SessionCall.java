@@ -103,7 +103,7 @@ public sealed interface SessionCall extends Call {
         }
     }
 
-    /** A request that has the fields of its {@link LockCall.Acquire}. With {@code held}, an earlier node has granted it. */
+    /** A request with the fields of its {@link LockCall.Acquire}. With {@code held}, a node has granted it. */
     record KeptLock(long id, String key, String election, boolean shared, Long timeoutMs, boolean held) {
         public KeptLock {
             Limits.checkId(id, "id");
@@ -115,8 +115,8 @@ public sealed interface SessionCall extends Call {
     }
 
     /**
-     * A consumer that has the fields of its {@link QueueCall.Consume}, the {@code last} of its news, and the jobs it has not
-     * ended.
+     * A consumer that has the fields of its {@link QueueCall.Consume}, the {@code last} of its news, and the jobs it
+     * has not ended.
      */
     record KeptConsumer(
             String queue,

@@ -192,7 +192,7 @@ final class Attachment {
             return;
         }
         line.abandon();
-        denials = is(response, Failure.DENIED) ? denials + 1 : 0;
+        denials = is(response, Failure.DENIED) || is(response, Failure.MALFORMED) ? denials + 1 : 0;
         onRefusal(server, response);
         server = (server + 1) % servers.size();
         if (denials >= servers.size() * loop.transport.nodesOfAServerMax()) {

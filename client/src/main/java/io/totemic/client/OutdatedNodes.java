@@ -24,19 +24,20 @@ final class OutdatedNodes {
             "this node, or another of its ring, runs a release before 0.6, which this client cannot use: upgrade all"
                     + " nodes to 0.6 first, or use the client of 0.6");
 
+    /** Those releases have no code for this, and their words no longer change. A proxy has other words for 400. */
+    private static final String UNKNOWN_FIELD = "this field is unknown";
+
     /** After so long, a node may have been upgraded. */
     private static final long REMEMBERED_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Map<Long, Long> foundAtNs = new HashMap<>();
 
-    /**
-     * Returns {@link #REFUSAL} in place of what such a node answers when a session is opened or resumed. The records of
-     * these calls check their values, so only a node that lacks one of their fields finds them malformed.
-     */
+    /** Returns {@link #REFUSAL} in place of what such a node answers when a session is opened or resumed. */
     static Response refuse(final Response response) {
         final boolean isOutdated = Attachment.answerOf(response) instanceof Answer.SessionOpened opened
                 ? ProtocolVersion.sharedWith(opened.version()).isEmpty() || !Boolean.TRUE.equals(opened.resumable())
-                : Attachment.is(response, Failure.MALFORMED);
+                : Attachment.is(response, Failure.MALFORMED)
+                        && Attachment.explain(response).contains(UNKNOWN_FIELD);
         return isOutdated ? REFUSAL : response;
     }
 

@@ -119,7 +119,7 @@ final class PlayedNode implements Transport {
 
     private Response respond(final List<Call> calls) {
         if (version == 1 && calls.get(0) instanceof SessionCall.OpenSession) {
-            return new Failed(Failure.MALFORMED, "HTTP 400");
+            return new Failed(Failure.MALFORMED, "HTTP 400: /0/version: this field is unknown");
         }
         try {
             final List<Answer> all = CALLS.decodeCalls(WireJson.encodeCalls(calls)).stream()
