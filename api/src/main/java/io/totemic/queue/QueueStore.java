@@ -44,7 +44,7 @@ public interface QueueStore {
      * What a put has done.
      *
      * @param place null if nothing was changed
-     * @param found null if the id was taken, and a node of an earlier build keeps the queue from saying by what
+     * @param found what had the id before; a node may tell a client null in place of {@link Submission#ADDED}
      */
     record Placed(Place place, Submission found) {}
 

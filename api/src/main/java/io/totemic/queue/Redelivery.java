@@ -24,7 +24,7 @@ public final class Redelivery {
     private final boolean namesBackoff;
 
     private Redelivery(final RetryPolicy policy, final boolean namesBackoff) {
-        this.policy = policy.withAttemptsForItsTime();
+        this.policy = policy;
         this.namesBackoff = namesBackoff;
     }
 

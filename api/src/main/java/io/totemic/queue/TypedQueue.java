@@ -157,10 +157,6 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     private static Submission foundBy(final QueueStore.Placed put) {
-        if (put.found() == null && put.place() == null) {
-            throw new NotDoneException(
-                    Reason.REFUSED, "a job has this id, and a node is too old to do more about it: upgrade all nodes");
-        }
         return Objects.requireNonNullElse(put.found(), Submission.ADDED);
     }
 

@@ -70,28 +70,6 @@ public record RetryPolicy(
         return new RetryPolicy(ackWait, maxAttempts, firstBackoff, maxBackoff, pauseAfterLoss, keepDead, seconds);
     }
 
-    /** A copy with enough attempts for their back-offs to fill {@code retryFor}. The log counts by them. */
-    public RetryPolicy withAttemptsForItsTime() {
-        if (retryFor == null) {
-            return this;
-        }
-        long attempts = 1;
-        long leftS = retryFor;
-        while (leftS > 0 && backoffAfter((int) attempts) < backoffAfter((int) attempts + 1)) {
-            leftS -= backoffAfter((int) attempts++);
-        }
-        final long longestS = backoffAfter((int) attempts);
-        attempts += longestS == 0 ? Integer.MAX_VALUE : (Math.max(0, leftS) + longestS - 1) / longestS;
-        return new RetryPolicy(
-                ackWait,
-                (int) Math.min(attempts, Integer.MAX_VALUE),
-                firstBackoff,
-                maxBackoff,
-                pauseAfterLoss,
-                keepDead,
-                retryFor);
-    }
-
     /** Whether the consumer has left it to the queue when to give a job up. */
     public boolean hasDefaultLimit() {
         return retryFor == null && maxAttempts == DEFAULT.maxAttempts;

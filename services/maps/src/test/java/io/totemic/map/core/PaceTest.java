@@ -30,25 +30,25 @@ final class PaceTest {
 
     private record Arrival(long atMs, MapCommand command) {}
 
-    /** What happens beside the ticks of this build. */
+    /** What happens beside the ticks of this node. */
     private enum Beside {
         NOTHING,
         RESTARTS,
         INTERRUPTIONS,
-        OLDER_TICKS,
-        OLDER_WRITES
+        TICKS_OF_OTHERS,
+        WRITES_WITHOUT_SPARE_TICKS
     }
 
     @Test
     void shouldEndEntriesLessThanTwoSecondsLateWhateverTheirLength() {
         for (int seed = 0; seed < 3; seed++) {
             assertThat(run(seed, Beside.NOTHING).getMax()).isLessThan(2_000);
-            assertThat(run(seed, Beside.OLDER_TICKS).getMax()).isLessThan(2_000);
+            assertThat(run(seed, Beside.TICKS_OF_OTHERS).getMax()).isLessThan(2_000);
         }
     }
 
     @Test
-    void shouldEndNothingEarlyBesideOlderBuildsAndRestarts() {
+    void shouldEndNothingEarlyBesideOtherNodesAndRestarts() {
         for (final Beside beside : Beside.values()) {
             assertThat(run(7, beside).getMin()).as("%s", beside).isNotNegative();
         }
@@ -108,18 +108,18 @@ final class PaceTest {
         MapState state = MapState.EMPTY;
         Pace pace = new Pace(state, 0);
         long proposed = 0;
-        long olderDueMs = 1_000;
+        long otherDueMs = 1_000;
         for (long nowMs = 0; nowMs < 1_500L * TTL_S; nowMs += 5) {
             final long arrivesMs = nowMs + 20 + random.nextInt(150);
             if (proposed != pace.next() && pace.untilDueNs(nowMs * MILLI) <= 0) {
                 proposed = pace.next();
                 ring.add(new Arrival(arrivesMs, new MapCommand.Tick(proposed)));
             }
-            if (beside == Beside.OLDER_TICKS && nowMs == olderDueMs) {
+            if (beside == Beside.TICKS_OF_OTHERS && nowMs == otherDueMs) {
                 ring.add(new Arrival(nowMs, new MapCommand.Tick(state.tick() + 1)));
             }
             if (random.nextInt(8) == 0) {
-                final int spare = beside == Beside.OLDER_WRITES
+                final int spare = beside == Beside.WRITES_WITHOUT_SPARE_TICKS
                         ? 0
                         : pace.spareTicks(nowMs * MILLI, proposed == pace.next() ? 1 : 0);
                 ring.add(new Arrival(arrivesMs, put(nowMs, nowMs < 5_000 ? TTL_S : 1 + random.nextInt(3), spare)));
@@ -142,7 +142,7 @@ final class PaceTest {
                     state = state.write(write, WRITER, new Place(1, nowMs)).state();
                 } else {
                     state = state.tick((MapCommand.Tick) command, Place.NONE).state();
-                    olderDueMs = state.tick() == before.tick() ? olderDueMs : nowMs + 1_000;
+                    otherDueMs = state.tick() == before.tick() ? otherDueMs : nowMs + 1_000;
                     for (final Bytes key : state.changedSince(before).orElseThrow()) {
                         late.accept(nowMs - dueMs.remove(key));
                     }

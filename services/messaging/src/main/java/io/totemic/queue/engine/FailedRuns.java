@@ -53,7 +53,7 @@ final class FailedRuns {
     private static boolean mayBeLast(final StoredJob job, final JobEnd how, final RetryPolicy policy, final long tick) {
         final long lastTick = job.trail().lastTick();
         return how.ending() == Ending.REJECTED
-                || job.attempts() >= policy.maxAttempts()
+                || !policy.allows(job.attempts() + 1)
                 || (lastTick != 0 && tick + TICKS_ON_THE_WAY >= lastTick);
     }
 

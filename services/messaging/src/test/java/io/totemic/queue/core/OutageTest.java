@@ -218,7 +218,7 @@ final class OutageTest {
 
     @Test
     void shouldCountTheTimeOfAHandlerTowardsTheTimeForRetries() {
-        consume(1, RENEWING.withRetryTime(600).withAttemptsForItsTime());
+        consume(1, RENEWING.withRetryTime(600));
         put(1, "export");
         runFor(700);
 
@@ -227,15 +227,5 @@ final class OutageTest {
                 List.of(new QueueCommand.Settlement(export.claim(), JobEnd.of(Ending.FAILED, "")))));
 
         assertThat(state.tally().died()).isOne();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, 60, 15, 5", "1, 60, 16, 6", "1, 60, 3600, 66", "10, 10, 25, 4", "0, 0, 5, 2147483647"})
-    void shouldCountTheAttemptsThatFillTheTime(final int first, final int max, final int seconds, final int expected) {
-        assertThat(new RetryPolicy(30, 5, first, max)
-                        .withRetryTime(seconds)
-                        .withAttemptsForItsTime()
-                        .maxAttempts())
-                .isEqualTo(expected);
     }
 }

@@ -56,25 +56,14 @@ final class RepeatableMachine<S, C, R>
             Upkeep upkeep,
             C command) {
 
-        /** Without upkeep. */
-        Numbered(
-                final Place client,
-                final long number,
-                final long heardBelow,
-                final boolean isRepeated,
-                final GuestCommand guest,
-                final C command) {
-            this(client, number, heardBelow, isRepeated, guest, null, command);
-        }
-
-        /** Of the node itself. */
-        Numbered(
+        /** A command of the node itself, without upkeep. */
+        static <C> Numbered<C> ofNode(
                 final Place client,
                 final long number,
                 final long heardBelow,
                 final boolean isRepeated,
                 final C command) {
-            this(client, number, heardBelow, isRepeated, null, command);
+            return new Numbered<>(client, number, heardBelow, isRepeated, null, null, command);
         }
     }
 
@@ -86,8 +75,8 @@ final class RepeatableMachine<S, C, R>
     record Remembered<S, R>(S state, Sessions<R> answered, Guests<R> guests, long limitBytes) {
 
         /** Without guests and limit. */
-        Remembered(final S state, final Sessions<R> answered) {
-            this(state, answered, Guests.none(), 0);
+        static <S, R> Remembered<S, R> of(final S state, final Sessions<R> answered) {
+            return new Remembered<>(state, answered, Guests.none(), 0);
         }
 
         Remembered<S, R> with(final Guests<R> others) {
@@ -160,7 +149,7 @@ final class RepeatableMachine<S, C, R>
 
     @Override
     public Remembered<S, R> initialState() {
-        return new Remembered<>(machine.initialState(), Sessions.none());
+        return Remembered.of(machine.initialState(), Sessions.none());
     }
 
     @Override
@@ -237,7 +226,7 @@ final class RepeatableMachine<S, C, R>
     public Remembered<S, R> retain(
             final Remembered<S, R> state, final SortedSet<GroupMember> stayed, final Place place) {
         if (rules == null) {
-            return new Remembered<>(machine.retain(state.state(), stayed, place), state.answered());
+            return Remembered.of(machine.retain(state.state(), stayed, place), state.answered());
         }
         // Only a round in a stored log can lack this mark.
         return rules.retain(stayed.contains(LogEntry.Agreed.UPKEEP) ? state : state.withLimit(0), stayed, place);
@@ -379,7 +368,7 @@ final class RepeatableMachine<S, C, R>
                         }
                         sessions.put(client, new Sessions.Session<>(heardAt, Answers.of(TreePMap.from(answers))));
                     }
-                    return new Remembered<>(state, new Sessions<>(TreePMap.from(sessions), commands));
+                    return Remembered.of(state, new Sessions<>(TreePMap.from(sessions), commands));
                 } catch (final BufferUnderflowException e) {
                     throw new UnreadableMessageException("a state has " + length + " bytes", e);
                 }

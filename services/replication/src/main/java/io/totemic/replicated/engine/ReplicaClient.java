@@ -249,7 +249,7 @@ public final class ReplicaClient<S, C, R> {
     private void requestName() {
         isNaming = true;
         replica.tell(new CallExecute<>(
-                new Numbered<>(Place.NONE, 0, 0, false, null), answer -> toSelf.accept(new Named<>(answer))));
+                Numbered.ofNode(Place.NONE, 0, 0, false, null), answer -> toSelf.accept(new Named<>(answer))));
     }
 
     /** Adds a command, and returns its number. */

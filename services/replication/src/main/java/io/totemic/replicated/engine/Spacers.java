@@ -22,6 +22,6 @@ public record Spacers<C>(int count, C command) {
 
     /** A replica does not execute the repeated command of a client that it does not know. */
     Spacers<RepeatableMachine.Numbered<C>> numbered() {
-        return new Spacers<>(count, new RepeatableMachine.Numbered<>(NOBODY, 1, 0, true, command));
+        return new Spacers<>(count, RepeatableMachine.Numbered.ofNode(NOBODY, 1, 0, true, command));
     }
 }

@@ -33,7 +33,8 @@ final class WithoutSessions {
                 try {
                     final ByteBuffer buffer = ByteBuffer.wrap(payload);
                     final GuestCommand guest = hasGuests ? GuestCodecs.takeCommand(buffer) : null;
-                    return new Numbered<>(Place.NONE, 0, 0, false, guest, GuestCodecs.takeRest(buffer, guest, codec));
+                    return new Numbered<>(
+                            Place.NONE, 0, 0, false, guest, null, GuestCodecs.takeRest(buffer, guest, codec));
                 } catch (final BufferUnderflowException e) {
                     throw new UnreadableMessageException("a command has " + payload.length + " bytes", e);
                 }
@@ -42,7 +43,7 @@ final class WithoutSessions {
     }
 
     static <S, R> PayloadCodec<Remembered<S, R>> states(final PayloadCodec<S> codec) {
-        return new Unwrapping<>(codec, Remembered::state, state -> new Remembered<>(state, Sessions.none()));
+        return new Unwrapping<>(codec, Remembered::state, state -> Remembered.of(state, Sessions.none()));
     }
 
     private record Unwrapping<T, W>(PayloadCodec<T> codec, Function<W, T> unwrap, Function<T, W> wrap)

@@ -60,7 +60,7 @@ final class GuestRulesTest {
         final Place place = new Place(1, ++index);
         state = machine.apply(
                         state,
-                        new Numbered<>(new Place(1, sender.node().value()), index, index, false, command, amount),
+                        new Numbered<>(new Place(1, sender.node().value()), index, index, false, command, null, amount),
                         sender,
                         place)
                 .state();

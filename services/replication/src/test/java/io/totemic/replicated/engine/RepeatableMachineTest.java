@@ -61,10 +61,10 @@ final class RepeatableMachineTest {
     void shouldExecuteARepeatedCommandOnce() {
         final Place client = begin();
 
-        assertThat(apply(new Numbered<>(client, 1, 1, false, "a")).answer()).isEmpty();
-        assertThat(apply(new Numbered<>(client, 2, 1, false, "b")).answer()).isEqualTo("a");
-        assertThat(apply(new Numbered<>(client, 1, 1, true, "a")).answer()).isEmpty();
-        assertThat(apply(new Numbered<>(client, 3, 1, true, "c")).answer()).isEqualTo("ab");
+        assertThat(apply(Numbered.ofNode(client, 1, 1, false, "a")).answer()).isEmpty();
+        assertThat(apply(Numbered.ofNode(client, 2, 1, false, "b")).answer()).isEqualTo("a");
+        assertThat(apply(Numbered.ofNode(client, 1, 1, true, "a")).answer()).isEmpty();
+        assertThat(apply(Numbered.ofNode(client, 3, 1, true, "c")).answer()).isEqualTo("ab");
 
         assertThat(state.state()).isEqualTo("abc");
     }
@@ -73,7 +73,7 @@ final class RepeatableMachineTest {
     void shouldForgetWhatItsClientHasHeard() {
         final Place client = begin();
         for (long number = 1; number <= 10; number++) {
-            apply(new Numbered<>(client, number, number, false, "a"));
+            apply(Numbered.ofNode(client, number, number, false, "a"));
         }
 
         assertThat(state.answered().sessions().get(client).answers().toMap()).containsOnlyKeys(10L);
@@ -82,35 +82,35 @@ final class RepeatableMachineTest {
     @Test
     void shouldNotExecuteAgainForAClientThatIsForgotten() {
         final Place client = begin();
-        apply(new Numbered<>(client, 1, 1, false, "a"));
+        apply(Numbered.ofNode(client, 1, 1, false, "a"));
         for (int i = 0; i < Sessions.CLIENTS_MAX; i++) {
             begin();
         }
 
         assertThat(state.answered().sessions()).hasSize(Sessions.CLIENTS_MAX);
-        assertThat(apply(new Numbered<>(client, 1, 1, true, "a")).isKnown()).isFalse();
-        assertThat(apply(new Numbered<>(client, 2, 2, false, "b")).isKnown()).isTrue();
+        assertThat(apply(Numbered.ofNode(client, 1, 1, true, "a")).isKnown()).isFalse();
+        assertThat(apply(Numbered.ofNode(client, 2, 2, false, "b")).isKnown()).isTrue();
         assertThat(state.state()).isEqualTo("ab");
     }
 
     @Test
     void shouldReadWhatItHasWritten() {
         final Place client = begin();
-        apply(new Numbered<>(client, 1, 1, false, "a"));
-        apply(new Numbered<>(begin(), 1, 1, false, "b"));
+        apply(Numbered.ofNode(client, 1, 1, false, "a"));
+        apply(Numbered.ofNode(begin(), 1, 1, false, "b"));
 
         final PayloadCodec<Remembered<String, String>> states = RepeatableMachine.states(TEXTS, TEXTS);
         assertThat(states.decode(states.encode(state))).isEqualTo(state);
         final PayloadCodec<Numbered<String>> commands = RepeatableMachine.commands(TEXTS, false);
         for (final Numbered<String> command : Arrays.asList(
-                new Numbered<>(client, 7, 5, true, "c"), new Numbered<String>(Place.NONE, 0, 0, false, null))) {
+                Numbered.ofNode(client, 7, 5, true, "c"), Numbered.<String>ofNode(Place.NONE, 0, 0, false, null))) {
             assertThat(commands.decode(commands.encode(command))).isEqualTo(command);
         }
     }
 
     @Test
     void shouldNotReadWhatIsCutShort() {
-        apply(new Numbered<>(begin(), 1, 1, false, "a"));
+        apply(Numbered.ofNode(begin(), 1, 1, false, "a"));
         final PayloadCodec<Remembered<String, String>> states = RepeatableMachine.states(TEXTS, TEXTS);
         final byte[] bytes = states.encode(state);
 
@@ -121,7 +121,7 @@ final class RepeatableMachineTest {
     }
 
     private Place begin() {
-        return apply(new Numbered<>(Place.NONE, 0, 0, false, null)).client();
+        return apply(Numbered.ofNode(Place.NONE, 0, 0, false, null)).client();
     }
 
     private Result<String> apply(final Numbered<String> command) {

@@ -80,13 +80,13 @@ public final class RepeatableTargets {
     private static <C> Stream<Numbered<C>> ofGuest(final C command) {
         final Visit.Identity identity = new Visit.Identity(7, 1, "web-3/4711", Duration.ofSeconds(10));
         return Stream.of(
-                new Numbered<C>(CLIENT, 3, 3, false, new GuestCommand.Attach(identity, true, 0), null),
-                new Numbered<C>(CLIENT, 4, 4, false, new GuestCommand.Send(7, 1, 1, 0, 1), command),
-                new Numbered<C>(CLIENT, 5, 5, false, new GuestCommand.Revoke(7), null),
-                new Numbered<C>(CLIENT, 6, 6, false, new GuestCommand.End(7, PLACE), null));
+                new Numbered<C>(CLIENT, 3, 3, false, new GuestCommand.Attach(identity, true, 0), null, null),
+                new Numbered<C>(CLIENT, 4, 4, false, new GuestCommand.Send(7, 1, 1, 0, 1), null, command),
+                new Numbered<C>(CLIENT, 5, 5, false, new GuestCommand.Revoke(7), null, null),
+                new Numbered<C>(CLIENT, 6, 6, false, new GuestCommand.End(7, PLACE), null, null));
     }
 
     private static <C> Numbered<C> numbered(final long number, final C command) {
-        return new Numbered<>(CLIENT, number, number, false, command);
+        return Numbered.ofNode(CLIENT, number, number, false, command);
     }
 }
