@@ -40,9 +40,7 @@ public final class Visit implements GuestRequest {
         /** The client has moved to another node, or must do so because this replica ends. */
         DISPLACED,
         /** An operator has ended the session. */
-        REVOKED,
-        /** A node of the ring runs a build that knows no such sessions. */
-        UNSUPPORTED;
+        REVOKED;
 
         public boolean isFinal() {
             return this != ATTACHING && this != HOSTED;

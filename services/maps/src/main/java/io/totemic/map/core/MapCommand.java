@@ -20,22 +20,7 @@ public sealed interface MapCommand {
      * @param testimony about that token
      */
     record Write(List<Change> changes, long limitBytes, Hints hints, Fence fence, Testimony testimony)
-            implements MapCommand {
-
-        /** Without a testimony. */
-        public Write(final List<Change> changes, final long limitBytes, final Hints hints, final Fence fence) {
-            this(changes, limitBytes, hints, fence, Testimony.NONE);
-        }
-        /** Without a fence. */
-        public Write(final List<Change> changes, final long limitBytes, final Hints hints) {
-            this(changes, limitBytes, hints, null);
-        }
-
-        /** Without hints. */
-        public Write(final List<Change> changes, final long limitBytes) {
-            this(changes, limitBytes, Hints.NONE);
-        }
-    }
+            implements MapCommand {}
 
     /**
      * Some time has passed since the previous tick.

@@ -5,8 +5,10 @@
 package io.totemic.map.engine;
 
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.map.engine.MapSignal.ForgetDue;
@@ -48,6 +50,6 @@ final class RememberedEntries<K, V> {
 
     void onDue() {
         bytes = 0;
-        replica.add(Request.of(new MapCommand.Write(List.of(), 0), answer -> {}));
+        replica.add(Request.of(new MapCommand.Write(List.of(), 0, Hints.NONE, null, Testimony.NONE), answer -> {}));
     }
 }

@@ -52,7 +52,10 @@ final class ChangesSinceTest {
     }
 
     private void write(final Change... changes) {
-        map = map.write(new MapCommand.Write(List.of(changes), Long.MAX_VALUE), WRITER, place(++index))
+        map = map.write(
+                        new MapCommand.Write(List.of(changes), Long.MAX_VALUE, Hints.NONE, null, Testimony.NONE),
+                        WRITER,
+                        place(++index))
                 .state();
     }
 

@@ -30,7 +30,7 @@ final class FencesTest {
 
     private MapResult write(final Fence fence, final long limitBytes, final Change... changes) {
         final MapState.Outcome outcome = map.write(
-                new MapCommand.Write(List.of(changes), limitBytes, Hints.NONE, fence),
+                new MapCommand.Write(List.of(changes), limitBytes, Hints.NONE, fence, Testimony.NONE),
                 new GroupMember(NodeId.of(1), 1),
                 new Place(4, 1));
         map = outcome.state();

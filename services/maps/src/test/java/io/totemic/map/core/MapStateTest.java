@@ -33,8 +33,10 @@ final class MapStateTest {
     private long place;
 
     private MapResult write(final GroupMember writer, final Change... changes) {
-        final MapState.Outcome outcome =
-                map.write(new MapCommand.Write(List.of(changes), LIMIT), writer, new Place(1, ++place));
+        final MapState.Outcome outcome = map.write(
+                new MapCommand.Write(List.of(changes), LIMIT, Hints.NONE, null, Testimony.NONE),
+                writer,
+                new Place(1, ++place));
         map = outcome.state();
         return outcome.result();
     }
@@ -153,13 +155,17 @@ final class MapStateTest {
     void shouldLetAMapShrinkThatIsTooLarge() {
         write(ONE, put("a", "12345", Condition.ANY), put("b", "12345", Condition.ANY));
 
-        final MapState.Outcome grown =
-                map.write(new MapCommand.Write(List.of(put("a", "123456", Condition.ANY)), 100), ONE, new Place(1, 9));
+        final MapState.Outcome grown = map.write(
+                new MapCommand.Write(List.of(put("a", "123456", Condition.ANY)), 100, Hints.NONE, null, Testimony.NONE),
+                ONE,
+                new Place(1, 9));
         assertThat(grown.result()).isEqualTo(new MapResult.Full(map.bytes() + 1));
         assertThat(grown.state()).isSameAs(map);
 
-        final MapState.Outcome shrunk =
-                map.write(new MapCommand.Write(List.of(put("a", "1234", Condition.ANY)), 100), ONE, new Place(1, 9));
+        final MapState.Outcome shrunk = map.write(
+                new MapCommand.Write(List.of(put("a", "1234", Condition.ANY)), 100, Hints.NONE, null, Testimony.NONE),
+                ONE,
+                new Place(1, 9));
         assertThat(shrunk.result()).isEqualTo(new MapResult.Written(new Place(1, 9)));
     }
 
@@ -195,7 +201,10 @@ final class MapStateTest {
     @Test
     void shouldCountWhatALongValueWastesInRegions() {
         final Change large = put("a", "1".repeat(600 * 1024 - 16), Condition.ANY);
-        map = map.write(new MapCommand.Write(List.of(large), Long.MAX_VALUE), ONE, new Place(1, ++place))
+        map = map.write(
+                        new MapCommand.Write(List.of(large), Long.MAX_VALUE, Hints.NONE, null, Testimony.NONE),
+                        ONE,
+                        new Place(1, ++place))
                 .state();
 
         assertThat(map.padding())
@@ -226,7 +235,10 @@ final class MapStateTest {
         final Change keeping =
                 new Change(bytes("a"), Condition.ANY, Change.Action.PUT_KEEPING_LIFETIME, bytes("2"), 100, false);
 
-        assertThat(before.write(new MapCommand.Write(List.of(keeping), 1_000), TWO, version)
+        assertThat(before.write(
+                                new MapCommand.Write(List.of(keeping), 1_000, Hints.NONE, null, Testimony.NONE),
+                                TWO,
+                                version)
                         .state()
                         .entries())
                 .containsValue(new Stored(bytes("2"), version, 9, ONE));

@@ -96,7 +96,9 @@ final class PaceTest {
         return new MapCommand.Write(
                 List.of(new Change(bytes, Condition.ANY, Change.Action.PUT, bytes, seconds + spare, false)),
                 Long.MAX_VALUE,
-                new Hints(false, false, spare, null));
+                new Hints(false, false, spare, null),
+                null,
+                Testimony.NONE);
     }
 
     /** How late all entries have ended, counted from when they were written. Commands arrive in their order. */

@@ -44,14 +44,17 @@ final class MapCodecsTest {
 
     private static final List<MapCommand> COMMANDS = List.of(
             new MapCommand.Tick(8),
-            new MapCommand.Write(List.of(), 9),
+            new MapCommand.Write(List.of(), 9, Hints.NONE, null, Testimony.NONE),
             new MapCommand.Write(
                     List.of(
                             new Change(KEY, Condition.version(VERSION), Change.Action.PUT, VALUE, 10, true),
                             new Change(KEY, Condition.ABSENT, Change.Action.REMOVE, null, 0, false),
                             new Change(KEY, Condition.PRESENT, Change.Action.TOUCH, null, 3, false),
                             new Change(KEY, Condition.ANY, Change.Action.CHECK, null, 0, false)),
-                    9));
+                    9,
+                    Hints.NONE,
+                    null,
+                    Testimony.NONE));
 
     private static final List<MapResult> RESULTS = List.of(
             new MapResult.Written(VERSION),
@@ -76,7 +79,7 @@ final class MapCodecsTest {
     }
 
     @Test
-    void shouldWriteFormatThreeOnlyForAMapThatSweepsAndGiveOlderBuildsFormatTwo() {
+    void shouldWriteFormatThreeOnlyForAMapThatSweeps() {
         MapState state = MapState.EMPTY;
         for (int order = 1; order <= 30; order++) {
             final var write = new MapCommand.Write(
@@ -107,7 +110,7 @@ final class MapCodecsTest {
         assertThat(HexFormat.of().formatHex(MapCodecs.STATES.encode(fenced)))
                 .isEqualTo("02" + "0000000000000000" + "00000001" + "00000001" + "61" + token);
         assertRead(MapCodecs.STATES, fenced);
-        assertRead(MapCodecs.COMMANDS, new MapCommand.Write(List.of(), 9, Hints.NONE, FENCE));
+        assertRead(MapCodecs.COMMANDS, new MapCommand.Write(List.of(), 9, Hints.NONE, FENCE, Testimony.NONE));
         assertThat(MapCodecs.STATES.encode(fenced.with(Fences.NONE))).startsWith(1);
     }
 
@@ -124,15 +127,16 @@ final class MapCodecsTest {
                 .isEqualTo(new MapResult.Unmet(2, entry));
     }
 
-    /** Older builds stop reading where the changes of a write end, and after the version in its result. */
+    /** Stored logs have writes that end with their changes, and snapshots have results that end with the version. */
     @Test
-    void shouldOnlyAppendToWhatOlderBuildsRead() {
+    void shouldAppendHintsAndTheFormerEntry() {
         final MapCommand.Write plain = (MapCommand.Write) COMMANDS.get(2);
         for (final Hints hints : List.of(
                 new Hints(true, false, 0, null),
                 new Hints(false, true, 255, null),
                 new Hints(false, false, 0, new Hints.Turn(1L << 40, 1_000)))) {
-            final MapCommand hinted = new MapCommand.Write(plain.changes(), plain.limitBytes(), hints);
+            final MapCommand hinted =
+                    new MapCommand.Write(plain.changes(), plain.limitBytes(), hints, null, Testimony.NONE);
             assertRead(MapCodecs.COMMANDS, hinted);
             assertThat(MapCodecs.COMMANDS.encode(hinted)).startsWith(MapCodecs.COMMANDS.encode(plain));
         }

@@ -11,6 +11,7 @@ import io.totemic.map.EncodedWrites;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -73,7 +74,10 @@ final class OpenWriteTest {
     }
 
     private static MapState after(final MapState state, final Change change, final long index) {
-        return state.write(new MapCommand.Write(List.of(change), Long.MAX_VALUE, Hints.NONE), SELF, new Place(1, index))
+        return state.write(
+                        new MapCommand.Write(List.of(change), Long.MAX_VALUE, Hints.NONE, null, Testimony.NONE),
+                        SELF,
+                        new Place(1, index))
                 .state();
     }
 

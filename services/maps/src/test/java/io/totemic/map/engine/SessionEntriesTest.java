@@ -13,6 +13,7 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -48,8 +49,8 @@ final class SessionEntriesTest {
 
     private MapResult apply(final Change change, final GroupMember writer) {
         final Place place = new Place(1, ++index);
-        final MapCommand sent = MapCodecs.COMMANDS.decode(
-                MapCodecs.COMMANDS.encode(new MapCommand.Write(List.of(change), Long.MAX_VALUE, Hints.NONE)));
+        final MapCommand sent = MapCodecs.COMMANDS.decode(MapCodecs.COMMANDS.encode(
+                new MapCommand.Write(List.of(change), Long.MAX_VALUE, Hints.NONE, null, Testimony.NONE)));
         final MapState.Outcome outcome = state.write((MapCommand.Write) sent, writer, place);
         state = outcome.state();
         entries.onView(new ReplicatedStateMachine.View<>(state, place, Role.SERVING, null, SELF));

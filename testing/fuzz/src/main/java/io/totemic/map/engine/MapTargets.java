@@ -11,6 +11,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
@@ -37,22 +38,30 @@ public final class MapTargets {
             List.of(
                     new Change(bytes(1), Condition.ABSENT, Change.Action.PUT, bytes(5), 1, false),
                     new Change(bytes(2), Condition.ANY, Change.Action.PUT, bytes(6), Change.FOR_EVER, true)),
-            MapSettings.LIMIT_BYTES);
+            MapSettings.LIMIT_BYTES,
+            Hints.NONE,
+            null,
+            Testimony.NONE);
 
     private static final MapCommand.Write SECOND = new MapCommand.Write(
             List.of(
                     new Change(bytes(1), Condition.version(VERSION), Change.Action.TOUCH, null, 3, true),
                     new Change(bytes(2), Condition.PRESENT, Change.Action.REMOVE, null, Change.FOR_EVER, false),
                     new Change(bytes(3), Condition.ABSENT, Change.Action.CHECK, null, Change.FOR_EVER, false)),
-            MapSettings.LIMIT_BYTES);
+            MapSettings.LIMIT_BYTES,
+            Hints.NONE,
+            null,
+            Testimony.NONE);
 
     private static final MapCommand.Write HINTED = new MapCommand.Write(
             FIRST.changes().subList(1, 2),
             MapSettings.LIMIT_BYTES,
-            new Hints(true, false, 1, new Hints.Turn(3, 1_000)));
+            new Hints(true, false, 1, new Hints.Turn(3, 1_000)),
+            null,
+            Testimony.NONE);
 
-    private static final MapCommand.Write FENCED =
-            new MapCommand.Write(HINTED.changes(), MapSettings.LIMIT_BYTES, Hints.NONE, Fence.of("lock", VERSION));
+    private static final MapCommand.Write FENCED = new MapCommand.Write(
+            HINTED.changes(), MapSettings.LIMIT_BYTES, Hints.NONE, Fence.of("lock", VERSION), Testimony.NONE);
 
     /** In this map, keys that begin with the same byte are equal. */
     private static final MapState STATE = MapState.EMPTY

@@ -82,6 +82,8 @@ final class MixedSpellingsTest {
         open(cluster);
         final Seat seat = new Seat(1, 2);
         cluster.await(older.put(new Reordered(2, 1), "ada"), A_WHILE);
+        // A stored key is there before any node serves.
+        cluster.runFor(Duration.ofSeconds(1));
 
         final List<CompletionStage<?>> calls = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
