@@ -6,12 +6,14 @@ package io.totemic;
 
 import com.typesafe.config.Config;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.Reply;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.group.CpgCounters;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
@@ -44,11 +46,30 @@ public final class Totemic implements Extension, TotemicNode {
     /** The id of the extension. */
     public static final class Id extends ExtensionId<Totemic> {
 
+        /** The jar of the node names its class here, because this jar does not depend on it. */
+        private static final String NODE = "totemic-node";
+
         private static final Id INSTANCE = new Id();
 
         @Override
         public Totemic createExtension(final ActorSystem<?> system) {
-            return new Totemic(system, Engines.create(NodeLifecycle.class, "io.totemic.node.NodeStarter", system));
+            final Config config = system.settings().config();
+            if (!config.hasPath(NODE)) {
+                throw new IllegalStateException("this actor system cannot have a node: it needs all of"
+                        + " io.totemic:totemic-bootstrap, and a shaded jar must merge the files reference.conf");
+            }
+            try {
+                return new Totemic(
+                        system,
+                        Class.forName(config.getString(NODE))
+                                .asSubclass(NodeLifecycle.class)
+                                .getConstructor(ActorSystem.class)
+                                .newInstance(system));
+            } catch (final InvocationTargetException e) {
+                throw Reply.rethrown(e.getCause());
+            } catch (final ReflectiveOperationException e) {
+                throw new LinkageError(NODE + " names no node; remove it from your configuration", e);
+            }
         }
     }
 

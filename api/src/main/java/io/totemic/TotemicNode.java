@@ -199,6 +199,9 @@ public interface TotemicNode {
         /** The value of {@code totemic.prefix}. */
         NamePrefix prefix();
 
+        /** What runs one type of state on this node. */
+        <E> E engine(Class<E> type);
+
         /**
          * The name in the cluster of a state that the application is about to open. Its replica will refuse to begin if
          * the prefix would hide a state that exists.

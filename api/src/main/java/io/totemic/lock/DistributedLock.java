@@ -123,7 +123,7 @@ public final class DistributedLock {
      */
     @Deprecated
     public static Behavior<Command> create(final TotemicNode node, final String name) {
-        return LockEngine.get().single(node, name, Optional.empty());
+        return LockEngine.of(node).single(node, name, Optional.empty());
     }
 
     /**
@@ -134,6 +134,6 @@ public final class DistributedLock {
      */
     @Deprecated
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration handOverDelay) {
-        return LockEngine.get().single(node, name, Optional.of(handOverDelay));
+        return LockEngine.of(node).single(node, name, Optional.of(handOverDelay));
     }
 }

@@ -59,7 +59,7 @@ public final class LeaderElection implements Election, AutoCloseable {
     private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
         final String table = Candidate.tableOf(totemic.services().resolve(Candidate.ELECTIONS::groupOf, name));
-        locks = new Locks(LockEngine.get().open(totemic, table), NamePrefix.NONE, true);
+        locks = new Locks(LockEngine.of(totemic).open(totemic, table), NamePrefix.NONE, true);
         candidate = new Candidate(this::request, totemic.services().callbacks(), listener);
         candidate.stand();
         totemic.services().activities().add(Activities.Kind.OFFICE, this::isOver, this::closeAsync);

@@ -4,7 +4,6 @@
  */
 package io.totemic.lock;
 
-import io.totemic.Engines;
 import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /** Makes the actors of locks, and carries the calls of {@link Locks} to them. */
@@ -33,8 +31,8 @@ public interface LockEngine {
 
     String STARTING = "the lock table has just begun, and grants nothing before the takeover delay is over";
 
-    static LockEngine get() {
-        return Engines.create(LockEngine.class, "io.totemic.lock.engine.LockType");
+    static LockEngine of(final TotemicNode node) {
+        return node.services().engine(LockEngine.class);
     }
 
     /** The name in the cluster of a table that the application opens. */
@@ -92,6 +90,4 @@ public interface LockEngine {
     Behavior<DistributedLock.Command> single(TotemicNode node, String name, Optional<Duration> delay);
 
     Table open(TotemicNode node, String name);
-
-    Table attach(ActorRef<LockTable.Command> table);
 }

@@ -208,7 +208,7 @@ public final class LockTable {
      * @param name of the table, the same on all nodes
      */
     public static Behavior<Command> create(final TotemicNode node, final String name) {
-        return LockEngine.get().table(node, resolve(node, name), Optional.empty());
+        return LockEngine.of(node).table(node, resolve(node, name), Optional.empty());
     }
 
     /**
@@ -216,7 +216,7 @@ public final class LockTable {
      * lock carries its token.
      */
     public static Behavior<Command> create(final TotemicNode node, final String name, final Duration takeoverDelay) {
-        return LockEngine.get().table(node, resolve(node, name), Optional.of(takeoverDelay));
+        return LockEngine.of(node).table(node, resolve(node, name), Optional.of(takeoverDelay));
     }
 
     /** The keys in messages get no prefix, so in the default table they would name other locks than elsewhere. */

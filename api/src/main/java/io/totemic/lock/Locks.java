@@ -8,7 +8,6 @@ import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
-import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.replicated.Place;
@@ -19,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.Done;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * The locks of a {@link LockTable} for code that is no actor.
@@ -49,12 +47,8 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** The locks of the table on this node. Keep this object as long as the table. */
-    public Locks(final ActorRef<Command> table) {
-        this(LockEngine.get().attach(table), NamePrefix.NONE, false);
-    }
-
-    Locks(final LockEngine.Table table, final NamePrefix keys, final boolean namesFencesByKeys) {
+    @InternalApi
+    public Locks(final LockEngine.Table table, final NamePrefix keys, final boolean namesFencesByKeys) {
         this.table = table;
         this.keys = keys;
         ofThreads = new OfThreads(namesFencesByKeys);
@@ -73,7 +67,7 @@ public final class Locks implements AutoCloseable {
     public static Locks open(final TotemicNode totemic, final String name) {
         final String table = LockEngine.resolve(totemic, name);
         return new Locks(
-                LockEngine.get().open(totemic, table),
+                LockEngine.of(totemic).open(totemic, table),
                 LockEngine.prefixOfKeys(totemic, table),
                 LockEngine.namesFencesByKeys(totemic, table));
     }

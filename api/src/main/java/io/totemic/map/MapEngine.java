@@ -4,7 +4,6 @@
  */
 package io.totemic.map;
 
-import io.totemic.Engines;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.ReplicatedMap.Command;
@@ -22,8 +21,8 @@ import org.apache.pekko.actor.typed.Behavior;
 @InternalApi
 public interface MapEngine {
 
-    static MapEngine get() {
-        return Engines.create(MapEngine.class, "io.totemic.map.engine.MapType");
+    static MapEngine of(final TotemicNode node) {
+        return node.services().engine(MapEngine.class);
     }
 
     /** What {@link MapSettings} say. The engine adds its codecs to {@code replication}. */
@@ -62,8 +61,4 @@ public interface MapEngine {
     <K, V> LocalStore<K, V> open(TotemicNode node, String name, Choices<K, V> choices);
 
     <K, V> Behavior<Command<K, V>> create(TotemicNode node, String name, Choices<K, V> choices);
-
-    /** Node and codec are null if only the actor knows them. */
-    <K, V> LocalStore<K, V> attach(
-            ActorRef<Command<K, V>> actor, TotemicNode node, EntryCodec<K, V> codec, Duration timeout);
 }

@@ -34,7 +34,8 @@ public final class MapSettings<K, V> {
     private static final long LIMIT_MOST_BYTES = 1024L * 1024 * 1024;
 
     /** Longer than a rolling restart or a healing partition interrupts a cluster with the default settings. */
-    static final Duration PATIENCE = Duration.ofSeconds(30);
+    @InternalApi
+    public static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private enum Option {
         DIRECT_CALLBACKS,

@@ -137,7 +137,8 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
 
     private final MapEngine.LocalStore<K, V> store;
 
-    private ReplicatedMap(
+    @InternalApi
+    public ReplicatedMap(
             final String name,
             final MapEngine.LocalStore<K, V> store,
             final Activities activities,
@@ -162,38 +163,15 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
             final TotemicNode totemic, final String name, final MapSettings<K, V> settings) {
         final TotemicNode.Services services = totemic.services();
         final String inCluster = services.resolve(MapStore.KIND::groupOf, name);
-        final var store = MapEngine.get().open(totemic, inCluster, settings.on(totemic));
+        final var store = MapEngine.of(totemic).open(totemic, inCluster, settings.on(totemic));
         return new ReplicatedMap<>(inCluster, store, services.activities(), services.prefix());
     }
 
     /** The map of a node as an actor. Spawn one on each node, under the same name. */
     public static <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final MapSettings<K, V> settings) {
-        return MapEngine.get().create(node, node.services().resolve(MapStore.KIND::groupOf, name), settings.on(node));
-    }
-
-    /**
-     * The methods of a map for an actor that was spawned with {@link #create}. Keep it as long as the actor. Until the
-     * actor has told it the codecs, keys and values are passed on like messages, and must not be changed; for mutable
-     * ones use {@link #of(ActorRef, TotemicNode, MapSettings)}.
-     */
-    public static <K, V> ReplicatedMap<K, V> of(final ActorRef<Command<K, V>> actor) {
-        return new ReplicatedMap<>(
-                actor.path().name(),
-                MapEngine.get().attach(actor, null, null, MapSettings.PATIENCE),
-                new Activities(),
-                NamePrefix.NONE);
-    }
-
-    /** The same, with the node and the settings of that actor. */
-    public static <K, V> ReplicatedMap<K, V> of(
-            final ActorRef<Command<K, V>> actor, final TotemicNode node, final MapSettings<K, V> settings) {
-        final MapEngine.Choices<K, V> choices = settings.on(node);
-        return new ReplicatedMap<>(
-                actor.path().name(),
-                MapEngine.get().attach(actor, node, choices.codec(), choices.timeout()),
-                node.services().activities(),
-                node.services().prefix());
+        return MapEngine.of(node)
+                .create(node, node.services().resolve(MapStore.KIND::groupOf, name), settings.on(node));
     }
 
     /** The actor, for {@link Command}s. */

@@ -4,7 +4,6 @@
  */
 package io.totemic.queue;
 
-import io.totemic.Engines;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -16,8 +15,8 @@ import java.util.Optional;
 @InternalApi
 public interface QueueEngine {
 
-    static QueueEngine get() {
-        return Engines.create(QueueEngine.class, "io.totemic.queue.engine.QueueType");
+    static QueueEngine of(final TotemicNode node) {
+        return node.services().engine(QueueEngine.class);
     }
 
     /** What {@link QueueSettings} say. */

@@ -34,7 +34,7 @@ public final class ReplicatedQueue {
             final TotemicNode node, final String given, final QueueSettings<T> settings, final boolean isShared) {
         final String name = node.services().resolve(QueueStore.KIND::groupOf, given);
         final QueueEngine.Choices<T> choices = settings.on(node);
-        final QueueStore queue = QueueEngine.get().open(node, name, choices, isShared);
+        final QueueStore queue = QueueEngine.of(node).open(node, name, choices, isShared);
         final TotemicNode.Services services = node.services();
         return new TypedQueue<>(
                 name, queue, choices.codec(), services.callbacks(), services.handlers(), services.activities());

@@ -58,6 +58,7 @@ public final class ExactlyOnce {
             final PayloadCodec<R> results,
             final Duration patience) {
         final String inCluster = node.services().resolve(UnaryOperator.identity(), group);
-        return ReplicaEngine.get().repeating(node, ReplicatedType.of(inCluster, machine, settings, results, patience));
+        return ReplicaEngine.of(node)
+                .repeating(node, ReplicatedType.of(inCluster, machine, settings, results, patience));
     }
 }

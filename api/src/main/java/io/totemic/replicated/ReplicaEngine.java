@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated;
 
-import io.totemic.Engines;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -14,8 +13,8 @@ import org.apache.pekko.actor.typed.Behavior;
 @InternalApi
 public interface ReplicaEngine {
 
-    static ReplicaEngine get() {
-        return Engines.create(ReplicaEngine.class, "io.totemic.replicated.engine.ReplicaActors");
+    static ReplicaEngine of(final TotemicNode node) {
+        return node.services().engine(ReplicaEngine.class);
     }
 
     <S, C, R> Behavior<Command<S, C, R>> plain(

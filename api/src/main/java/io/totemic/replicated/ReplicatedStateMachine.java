@@ -181,7 +181,7 @@ public final class ReplicatedStateMachine {
             final String group,
             final StateMachine<S, C, R> machine,
             final ReplicationSettings<S, C> settings) {
-        return ReplicaEngine.get()
+        return ReplicaEngine.of(node)
                 .plain(node, node.services().resolve(UnaryOperator.identity(), group), machine, settings);
     }
 }

@@ -41,14 +41,14 @@ public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> 
      */
     public static <T> ReplicatedTopic<T> open(
             final TotemicNode node, final String name, final TopicSettings<T> settings) {
-        return TopicEngine.get().open(node, resolve(node, name), settings.on(node), false);
+        return TopicEngine.of(node).open(node, resolve(node, name), settings.on(node), false);
     }
 
     /** Opens a further handle, which goes beside any other. Closing one of them leaves the others as they are. */
     @InternalApi
     public static <T> ReplicatedTopic<T> openShared(
             final TotemicNode node, final String name, final PayloadCodec<T> codec) {
-        return TopicEngine.get()
+        return TopicEngine.of(node)
                 .open(node, resolve(node, name), TopicSettings.of(codec).on(node), true);
     }
 

@@ -4,7 +4,6 @@
  */
 package io.totemic.topic;
 
-import io.totemic.Engines;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -16,8 +15,8 @@ import java.time.Duration;
 @InternalApi
 public interface TopicEngine {
 
-    static TopicEngine get() {
-        return Engines.create(TopicEngine.class, "io.totemic.topic.engine.TopicType");
+    static TopicEngine of(final TotemicNode node) {
+        return node.services().engine(TopicEngine.class);
     }
 
     /** What {@link TopicSettings} say. The engine adds its codecs to {@code replication}. */

@@ -46,6 +46,11 @@ public interface NodeServices extends TotemicNode.Services {
         return resources().activities();
     }
 
+    @Override
+    default <E> E engine(final Class<E> type) {
+        return StateTypes.engine(type);
+    }
+
     NodeResources resources();
 
     default ReplicaRegistry registry() {

@@ -6,9 +6,9 @@ package io.totemic.spi;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.totemic.Engines;
 import io.totemic.replicated.StateKind;
 import io.totemic.storage.RecordFiles;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,13 @@ import java.util.stream.Stream;
  */
 public final class StateTypes {
 
-    public static final List<StateType> ALL = load();
+    private static final String WHOLE =
+            "a node needs all of io.totemic:totemic-bootstrap, and a shaded jar must merge the files reference.conf";
+
+    /** State machines have an engine but no descriptor, since only their application can read them. */
+    private static final List<Object> REGISTERED = load();
+
+    public static final List<StateType> ALL = registered(StateType.class).toList();
 
     /** The kind of an application's own state machine, which may have any group. */
     public static final StateKind MACHINES = new StateKind("machine", "state machine", "");
@@ -36,12 +42,29 @@ public final class StateTypes {
 
     private StateTypes() {}
 
-    private static List<StateType> load() {
-        final Config reference = ConfigFactory.defaultReferenceUnresolved(StateTypes.class.getClassLoader());
-        return new TreeMap<>(reference.getObject("totemic-types").unwrapped())
-                .values().stream()
-                        .map(name -> Engines.create(StateType.class, name.toString()))
-                        .toList();
+    private static List<Object> load() {
+        final ClassLoader loader = StateTypes.class.getClassLoader();
+        final Config reference = ConfigFactory.defaultReferenceUnresolved(loader);
+        final List<Object> types = new ArrayList<>();
+        for (final Object name :
+                new TreeMap<>(reference.getObject("totemic-types").unwrapped()).values()) {
+            try {
+                types.add(loader.loadClass(name.toString()).getConstructor().newInstance());
+            } catch (final ReflectiveOperationException e) {
+                throw new LinkageError(name + " is missing: " + WHOLE, e);
+            }
+        }
+        return List.copyOf(types);
+    }
+
+    private static <T> Stream<T> registered(final Class<T> type) {
+        return REGISTERED.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    static <E> E engine(final Class<E> type) {
+        return registered(type)
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("no jar has a " + type.getSimpleName() + ": " + WHOLE));
     }
 
     private static Optional<Map.Entry<StateKind, StateType>> find(final String group) {

@@ -13,11 +13,9 @@ import io.totemic.Totemic;
 import io.totemic.examples.Services;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.Locks;
-import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.simulation.junit.SimulatedTest;
-import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.List;
@@ -51,24 +49,6 @@ final class ReadinessTest {
         assertThat(isReady(cluster, all.on(1))).isFalse();
         assertThat(all.on(1).replicas().status()).hasSize(3).noneMatch(Replicas.Status::isServing);
         assertThat(isReady(cluster, all.on(2))).isTrue();
-    }
-
-    /** The same regression, for replicas that are spawned as actors. */
-    @SimulatedTest(nodes = 3, seeds = 3)
-    void shouldKeepTheMapIfEachNodeIsKilledAsSoonAsTheLastServes(final SimulatedCluster cluster) {
-        final PerNode<ReplicatedMap.Command<String, String>> maps =
-                cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "texts", TEXTS));
-        cluster.start().awaitOneRing();
-        cluster.await(ReplicatedMap.of(maps.on(1)).put("motto", "onwards"), FAIL_OVER);
-
-        for (int node = 1; node <= 3; node++) {
-            cluster.kill(node).start(node).runFor(Duration.ofNanos(1));
-            cluster.runUntil(cluster.totemic(node).replicas()::areServing, FAIL_OVER);
-        }
-
-        assertThat(cluster.await(ReplicatedMap.of(maps.on(1)).get("motto"), FAIL_OVER)
-                        .map(Entry::value))
-                .contains("onwards");
     }
 
     private static boolean isReady(final SimulatedCluster cluster, final Totemic totemic) {

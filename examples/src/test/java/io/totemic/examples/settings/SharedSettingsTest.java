@@ -8,10 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.examples.Services;
 import io.totemic.map.ReplicatedMap;
-import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.Watch;
 import io.totemic.simulation.junit.SimulatedTest;
-import io.totemic.simulation.kit.PerNode;
+import io.totemic.simulation.kit.ServicePerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,13 +28,13 @@ final class SharedSettingsTest {
     @SimulatedTest(nodes = 3, seeds = 2)
     void shouldChangeTogetherOnAllNodes(final SimulatedCluster cluster) {
         final List<String> screen = new ArrayList<>();
-        final PerNode<Command<String, String>> maps =
-                cluster.spawnOnEach("settings", node -> ReplicatedMap.create(node, "settings", SharedSettings.MAP));
+        final ServicePerNode<ReplicatedMap<String, String>> maps =
+                cluster.openOnEach(node -> ReplicatedMap.open(node, "settings", SharedSettings.MAP));
         cluster.start().awaitOneRing().runFor(SOON);
-        final SharedSettings settings = new SharedSettings(ReplicatedMap.of(maps.on(1)));
+        final SharedSettings settings = new SharedSettings(maps.on(1));
         assertThat(cluster.await(settings.change("limit=100 unit=ms"), SOON)).isTrue();
         cluster.runFor(SOON);
-        maps.tell(3, new Watch<>(cluster.spawn(3, "watcher", node -> SharedSettings.watcher(screen::add))));
+        maps.on(3).actor().tell(new Watch<>(cluster.spawn(3, "watcher", node -> SharedSettings.watcher(screen::add))));
         cluster.runFor(SOON);
 
         cluster.await(settings.change("limit=2 unit=s"), SOON);

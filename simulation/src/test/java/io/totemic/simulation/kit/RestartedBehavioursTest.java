@@ -7,9 +7,12 @@ package io.totemic.simulation.kit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.lock.LockTable;
+import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.members.Members;
+import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.singleton.ClusterSingleton;
 import io.totemic.supervision.Supervised;
 import java.time.Duration;
@@ -82,7 +85,7 @@ final class RestartedBehavioursTest {
                             ReplicatedMap.create(node, "stock", MapSettings.ofInMemory(String.class, String.class)),
                             strategy));
             cluster.start().awaitOneRing();
-            final ReplicatedMap<String, String> map = ReplicatedMap.of(actors.on(1));
+            final ReplicatedMap<String, String> map = MapType.handleOf(actors.on(1));
             final Probe<Object> watcher = cluster.probe(Object.class);
             map.watch(watcher.ref().narrow());
             map.put("nails", "7");
@@ -182,5 +185,22 @@ final class RestartedBehavioursTest {
 
             assertThat(running).hasValue(0);
         });
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 3)
+    void shouldKeepTheMapIfEachNodeIsKilledAsSoonAsTheLastServes(final SimulatedCluster cluster) {
+        final PerNode<ReplicatedMap.Command<String, String>> maps = cluster.spawnOnEach(
+                "map", node -> ReplicatedMap.create(node, "texts", MapSettings.ofInMemory(String.class, String.class)));
+        cluster.start().awaitOneRing();
+        cluster.await(MapType.handleOf(maps.on(1)).put("motto", "onwards"), Duration.ofSeconds(30));
+
+        for (int node = 1; node <= 3; node++) {
+            cluster.kill(node).start(node).runFor(Duration.ofNanos(1));
+            cluster.runUntil(cluster.totemic(node).replicas()::areServing, Duration.ofSeconds(30));
+        }
+
+        assertThat(cluster.await(MapType.handleOf(maps.on(1)).get("motto"), Duration.ofSeconds(30))
+                        .map(Entry::value))
+                .contains("onwards");
     }
 }

@@ -10,6 +10,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.engine.LockType;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
@@ -67,7 +68,7 @@ final class LocksCommand extends LargeStateScenario {
 
     private Locks open(final int node) {
         final ActorSystem<Void> system = start(node);
-        return new Locks(
+        return LockType.handleOf(
                 system.systemActorOf(LockTable.create(Totemic.get(system), "measured"), "locks", Props.empty()));
     }
 

@@ -11,6 +11,7 @@ import io.totemic.lock.Candidate;
 import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.NodeServices;
@@ -66,9 +67,9 @@ public final class LockType implements StateType, LockEngine {
         return services.openStates().open(group, false, () -> new TableCalls(table, onClose, keys));
     }
 
-    @Override
-    public Table attach(final ActorRef<LockTable.Command> table) {
-        return new TableCalls(table, () -> {}, NamePrefix.NONE);
+    /** The methods of a table for an actor of {@link #table}, so that histories can call one table in both ways. */
+    public static Locks handleOf(final ActorRef<LockTable.Command> table) {
+        return new Locks(new TableCalls(table, () -> {}, NamePrefix.NONE), NamePrefix.NONE, false);
     }
 
     /** Stops the lock of this node, but not before this actor has stopped. */

@@ -4,14 +4,15 @@
  */
 package io.totemic.map.engine;
 
+import io.totemic.NamePrefix;
 import io.totemic.PayloadCodec;
 import io.totemic.TotemicNode;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.Activities;
 import io.totemic.calls.SchedulerClock;
-import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
+import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
@@ -19,7 +20,6 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.StateType;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -51,17 +51,13 @@ public final class MapType implements StateType, MapEngine {
                 .reserve(MapStore.KIND.groupOf(name), choices.replication().isDurable()));
     }
 
-    @Override
-    public <K, V> LocalStore<K, V> attach(
-            final ActorRef<Command<K, V>> actor,
-            final TotemicNode node,
-            final EntryCodec<K, V> codec,
-            final Duration timeout) {
-        return MapCalls.owning(actor, node == null ? Optional.empty() : locksOf(node), codec, timeout, () -> {});
-    }
-
-    private static Optional<HeldLocks> locksOf(final TotemicNode node) {
-        return Optional.of(NodeServices.of(node).resources().heldLocks());
+    /** The methods of a map for an actor of {@link #create}, so that histories can call one replica in both ways. */
+    public static <K, V> ReplicatedMap<K, V> handleOf(final ActorRef<Command<K, V>> actor) {
+        return new ReplicatedMap<>(
+                actor.path().name(),
+                MapCalls.owning(actor, Optional.empty(), null, MapSettings.PATIENCE, () -> {}),
+                new Activities(),
+                NamePrefix.NONE);
     }
 
     @Override

@@ -10,8 +10,10 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.engine.LockType;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
@@ -66,13 +68,13 @@ final class CarelessCaller {
         this.node = node;
         random = cluster.random();
         downgrades = history.downgrades();
-        map = ReplicatedMap.of(node.services().spawn(ReplicatedMap.create(node, "it", settings), "map"));
+        map = MapType.handleOf(node.services().spawn(ReplicatedMap.create(node, "it", settings), "map"));
         openTable();
     }
 
     private void openTable() {
         table = node.services().spawn(LockTable.create(node, "it"), "table");
-        locks = new Locks(table);
+        locks = LockType.handleOf(table);
     }
 
     Locks locks() {

@@ -9,6 +9,7 @@ import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.nio.ByteBuffer;
@@ -90,12 +91,12 @@ final class LargeMapHistory implements History {
     public List<String> run() {
         final TransferFaults faults = new TransferFaults(cluster);
         return history.run(MapSettings.ofInMemory(KEYS, values).withLimitBytes((ENTRIES + 1L) * ENTRY_BYTES), maps -> {
-            final ReplicatedMap<String, Long> map = ReplicatedMap.of(maps.on(TransferFaults.STEADY));
+            final ReplicatedMap<String, Long> map = MapType.handleOf(maps.on(TransferFaults.STEADY));
             for (long entry = 1; entry <= ENTRIES; entry++) {
                 cluster.await(map.put("large/" + entry, -entry), WRITE_MAX);
             }
             faults.inject(counts(), "operations");
-            cluster.all().forEach(node -> expectEntries(node, ReplicatedMap.of(maps.on(node.value()))));
+            cluster.all().forEach(node -> expectEntries(node, MapType.handleOf(maps.on(node.value()))));
         });
     }
 

@@ -11,6 +11,7 @@ import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.Snapshot;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.replicated.Place;
@@ -173,7 +174,7 @@ final class SharedMapHistory implements History {
                 return Behaviors.empty();
             }
             return SharedMapClient.create(
-                    node.self(), ReplicatedMap.of(maps.on(node.self().value())), this);
+                    node.self(), MapType.handleOf(maps.on(node.self().value())), this);
         });
         catchUps.mixBuilds();
         cluster.start().awaitOneRing().runFor(FIRST);
@@ -184,7 +185,7 @@ final class SharedMapHistory implements History {
         isClosed = true;
         cluster.runFor(LAST);
         final NodeId reader = cluster.all().minus(keepers).asList().get(0);
-        readLast(ReplicatedMap.of(maps.on(reader.value())));
+        readLast(MapType.handleOf(maps.on(reader.value())));
         counts.putAll(rings.counts());
         checkRest(reader);
         final String mistake = new LinearizabilityChecker<>(SharedMapAct.MODEL).mistakeOf(operations);

@@ -10,6 +10,7 @@ import io.totemic.TotemicNode;
 import io.totemic.lock.LockTable;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
@@ -196,7 +197,7 @@ final class Tenants {
             final boolean isKeeper = keepers.contains(totemic.self());
             map = isKeeper
                     ? null
-                    : ReplicatedMap.of(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
+                    : MapType.handleOf(context.spawn(ReplicatedMap.create(totemic, GROUP, settings), "map"));
             table = isKeeper ? null : context.spawn(LockTable.create(totemic, GROUP), "table");
             owner = context.messageAdapter(LockTable.Event.class, OfLock::new);
             NodeServices.of(totemic)

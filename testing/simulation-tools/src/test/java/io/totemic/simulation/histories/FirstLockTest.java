@@ -8,9 +8,9 @@ import static io.totemic.lock.LockTable.Mode.EXCLUSIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.lock.LockTable;
-import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.engine.LockType;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.protocol.Level;
@@ -69,7 +69,7 @@ final class FirstLockTest {
     }
 
     private Attempt acquire(final int node) {
-        return cluster.await(new Locks(tables.on(node)).acquire("a", EXCLUSIVE, Duration.ZERO), A_WHILE);
+        return cluster.await(LockType.handleOf(tables.on(node)).acquire("a", EXCLUSIVE, Duration.ZERO), A_WHILE);
     }
 
     private boolean hasLease(final int node) {

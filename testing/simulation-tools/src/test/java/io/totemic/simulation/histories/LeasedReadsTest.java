@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Seeds;
@@ -71,7 +72,7 @@ final class LeasedReadsTest {
                 simulated.spawnOnEach("other", node -> ReplicatedMap.create(node, "other", ORDERED));
         final ReplicatedMap<String, Long> map = open(simulated, node -> LEASED);
         cluster.await(map.read(), SOON);
-        cluster.await(ReplicatedMap.of(others.on(1)).put("b", 2L), SOON);
+        cluster.await(MapType.handleOf(others.on(1)).put("b", 2L), SOON);
 
         cluster.runFor(SOON).partition(SimulatedCluster.nodes(1, 2));
 
@@ -116,7 +117,7 @@ final class LeasedReadsTest {
                 node -> ReplicatedMap.create(
                         node, "it", settings.apply(node.self().value())));
         cluster.start().awaitOneRing();
-        final ReplicatedMap<String, Long> map = ReplicatedMap.of(maps.on(3));
+        final ReplicatedMap<String, Long> map = MapType.handleOf(maps.on(3));
         cluster.await(map.put("a", 1L), A_WHILE);
         cluster.runFor(SOON);
         return map;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.PayloadCodec;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -202,6 +203,6 @@ final class ReturningNodeTest {
     }
 
     private ReplicatedMap<String, byte[]> on(final int node) {
-        return ReplicatedMap.of(maps.on(node));
+        return MapType.handleOf(maps.on(node));
     }
 }

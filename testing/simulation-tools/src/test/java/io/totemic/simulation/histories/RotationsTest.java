@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.ByteGroup;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
+import io.totemic.lock.engine.LockType;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -41,7 +43,7 @@ final class RotationsTest {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));
         start(simulated);
-        final ReplicatedMap<String, String> map = ReplicatedMap.of(maps.on(2));
+        final ReplicatedMap<String, String> map = MapType.handleOf(maps.on(2));
         cluster.await(map.read(), A_WHILE);
 
         assertHops(3, 6, moment -> hops(moment, () -> map.put("a", "b")));
@@ -63,7 +65,7 @@ final class RotationsTest {
         final PerNode<ReplicatedMap.Command<String, String>> maps = simulated.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "it", MapSettings.ofInMemory(String.class, String.class)));
         start(simulated);
-        final ReplicatedMap<String, String> map = ReplicatedMap.of(maps.on(2));
+        final ReplicatedMap<String, String> map = MapType.handleOf(maps.on(2));
         final int writes = 50;
 
         // The first few take two rotations.
@@ -89,9 +91,9 @@ final class RotationsTest {
     private long handOver(final PerNode<LockTable.Command> tables, final int to, final int moment) {
         final String key = to + "/" + moment;
         final Locks.Held held = (Locks.Held)
-                cluster.await(new Locks(tables.on(1)).acquire(key, LockTable.Mode.EXCLUSIVE, null), A_WHILE);
+                cluster.await(LockType.handleOf(tables.on(1)).acquire(key, LockTable.Mode.EXCLUSIVE, null), A_WHILE);
         final CompletionStage<Locks.Attempt> next =
-                new Locks(tables.on(to)).acquire(key, LockTable.Mode.EXCLUSIVE, null);
+                LockType.handleOf(tables.on(to)).acquire(key, LockTable.Mode.EXCLUSIVE, null);
         cluster.await(held.whenWanted(), A_WHILE);
         return hops(moment, () -> {
             held.close();

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.NewLife;
@@ -123,7 +124,7 @@ final class KeepingNodesTest {
 
         final ReplicatedMap<String, String> small = open(cluster, 2, DURABLE.withLimitBytes(1));
         final ReplicatedMap<String, String> ofActor =
-                ReplicatedMap.of(cluster.spawn(3, "map", node -> ReplicatedMap.create(node, "it", DURABLE)));
+                MapType.handleOf(cluster.spawn(3, "map", node -> ReplicatedMap.create(node, "it", DURABLE)));
 
         assertThatThrownBy(() -> cluster.await(small.put("b", ""), A_WHILE)).hasStackTraceContaining("its limit is 1");
         assertThat(cluster.await(ofActor.get("a"), A_WHILE)).isPresent();

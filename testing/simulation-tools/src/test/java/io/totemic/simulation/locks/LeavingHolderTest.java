@@ -13,6 +13,7 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
+import io.totemic.lock.engine.LockType;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -32,12 +33,12 @@ final class LeavingHolderTest {
     private void hold(final SimulatedCluster cluster) {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         cluster.start().awaitOneRing();
-        locks = new Locks(tables.on(1));
+        locks = LockType.handleOf(tables.on(1));
         final NotHeld early = (NotHeld) cluster.await(locks.acquireWithin("a", EXCLUSIVE, SOON), A_WHILE);
         assertThat(early.reason()).isEqualTo(LockTable.Reason.NOT_SERVING);
         assertThat(early.isTakeoverPending()).isTrue();
         held = (Held) cluster.await(locks.acquire("a", EXCLUSIVE, null), A_WHILE);
-        next = new Locks(tables.on(2)).acquire("a", EXCLUSIVE, null);
+        next = LockType.handleOf(tables.on(2)).acquire("a", EXCLUSIVE, null);
     }
 
     @SimulatedTest(seeds = 6)
@@ -68,7 +69,7 @@ final class LeavingHolderTest {
     void shouldGrantAtOnceOnTheOnlyNode(final SimulatedCluster cluster) {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
         cluster.start();
-        assertThat(cluster.await(new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO), SOON))
+        assertThat(cluster.await(LockType.handleOf(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO), SOON))
                 .isInstanceOf(Held.class);
     }
 }

@@ -16,6 +16,7 @@ import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
+import io.totemic.lock.engine.LockType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -83,7 +84,7 @@ final class LocksTest {
     }
 
     private static Locks locks(final PerNode<LockTable.Command> tables, final int node) {
-        return new Locks(tables.on(node));
+        return LockType.handleOf(tables.on(node));
     }
 
     private static <T> T await(final SimulatedCluster cluster, final CompletionStage<T> stage) {

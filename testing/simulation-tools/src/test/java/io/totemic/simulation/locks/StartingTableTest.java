@@ -11,10 +11,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.Replicas;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Reason;
-import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.Locks.NotHeld;
+import io.totemic.lock.engine.LockType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
@@ -101,6 +101,6 @@ final class StartingTableTest {
     }
 
     private CompletionStage<Attempt> acquire(final int node, final String key, final Duration patience) {
-        return new Locks(tables.on(node)).acquire(key, EXCLUSIVE, patience);
+        return LockType.handleOf(tables.on(node)).acquire(key, EXCLUSIVE, patience);
     }
 }

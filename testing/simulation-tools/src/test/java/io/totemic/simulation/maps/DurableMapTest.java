@@ -12,6 +12,7 @@ import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
@@ -61,7 +62,7 @@ final class DurableMapTest {
     }
 
     private ReplicatedMap<String, Integer> on(final int node) {
-        final ReplicatedMap<String, Integer> map = ReplicatedMap.of(maps.on(node));
+        final ReplicatedMap<String, Integer> map = MapType.handleOf(maps.on(node));
         cluster.runFor(Duration.ofMillis(1));
         return map;
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -29,7 +30,7 @@ final class ManyCallsTest {
         final PerNode<ReplicatedMap.Command<String, String>> maps =
                 cluster.spawnOnEach("map", node -> ReplicatedMap.create(node, "it", settings));
         cluster.start().awaitOneRing().runFor(PATIENCE);
-        return ReplicatedMap.of(maps.on(1));
+        return MapType.handleOf(maps.on(1));
     }
 
     @SimulatedTest(seeds = 3)

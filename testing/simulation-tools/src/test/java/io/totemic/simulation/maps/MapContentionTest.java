@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.replicated.Place;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -39,7 +40,7 @@ final class MapContentionTest {
                 node -> ReplicatedMap.create(node, "prices", cluster.seed() % 2 == 0 ? settings.durable() : settings));
         cluster.start().awaitOneRing().runFor(SOON);
         final List<ReplicatedMap<String, Long>> maps = IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> ReplicatedMap.of(actors.on(node)))
+                .mapToObj(node -> MapType.handleOf(actors.on(node)))
                 .toList();
         cluster.runFor(STEP);
         return maps;

@@ -10,6 +10,7 @@ import io.totemic.map.Lifetime;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.map.engine.MapType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -42,7 +43,7 @@ final class MapLatenessTest {
         actors = cluster.spawnOnEach(
                 "map", node -> ReplicatedMap.create(node, "timed", MapSettings.of(String.class, Long.class)));
         cluster.start().awaitOneRing();
-        IntStream.rangeClosed(1, 3).forEach(node -> maps.put(node, ReplicatedMap.of(actors.on(node))));
+        IntStream.rangeClosed(1, 3).forEach(node -> maps.put(node, MapType.handleOf(actors.on(node))));
         cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(5_000_000L, 10_000_000L));
         cluster.await(maps.get(1).put("first", 0L), A_WHILE);
     }
@@ -118,7 +119,7 @@ final class MapLatenessTest {
             if (step % 200 == 0 && maps.containsKey(node)) {
                 final Duration began = cluster.now();
                 cluster.kill(node).start(node).awaitOneRing();
-                maps.put(node, ReplicatedMap.of(actors.on(node)));
+                maps.put(node, MapType.handleOf(actors.on(node)));
                 cluster.await(maps.get(node).read(), A_WHILE);
                 // The second that had begun starts again.
                 interruptions.add(cluster.now().minus(began).plusSeconds(1));

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -31,7 +32,7 @@ final class MapReleasesTest {
     private static ReplicatedMap<String, String> open(final SimulatedCluster cluster, final int node) {
         final MapSettings<String, String> settings =
                 MapSettings.ofInMemory(String.class, String.class).withTimeout(Duration.ofSeconds(3));
-        return ReplicatedMap.of(cluster.spawn(
+        return MapType.handleOf(cluster.spawn(
                 node,
                 "map",
                 own -> ReplicatedMap.create(own, "it", cluster.seed() % 2 == 0 ? settings.durable() : settings)));

@@ -11,6 +11,7 @@ import io.totemic.map.Entry;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.map.engine.MapType;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.LinkConditions;
@@ -33,7 +34,7 @@ final class MixedSpellingsTest {
 
     private void open(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
-        older = ReplicatedMap.of(cluster.spawn(1, "map", node -> {
+        older = MapType.handleOf(cluster.spawn(1, "map", node -> {
             final PayloadCodec<Reordered> keys = node.codecOf(Reordered.class);
             // Behind a codec of the application, a map knows no other spellings.
             final PayloadCodec<Reordered> plain = new PayloadCodec<>() {
@@ -51,7 +52,7 @@ final class MixedSpellingsTest {
         }));
         newer.clear();
         for (int id = 2; id <= 3; id++) {
-            newer.add(ReplicatedMap.of(cluster.spawn(
+            newer.add(MapType.handleOf(cluster.spawn(
                     id, "map", node -> ReplicatedMap.create(node, "seats", MapSettings.of(Seat.class, String.class)))));
         }
     }

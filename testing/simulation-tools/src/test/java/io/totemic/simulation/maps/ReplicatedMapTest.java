@@ -20,6 +20,7 @@ import io.totemic.map.ReplicatedMap.Suspended;
 import io.totemic.map.ReplicatedMap.Whole;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Write;
+import io.totemic.map.engine.MapType;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
@@ -65,7 +66,7 @@ final class ReplicatedMapTest {
     }
 
     private ReplicatedMap<String, Integer> on(final int node) {
-        return ReplicatedMap.of(maps.on(node));
+        return MapType.handleOf(maps.on(node));
     }
 
     private <T> T await(final CompletionStage<T> stage) {
@@ -239,7 +240,7 @@ final class ReplicatedMapTest {
                 "parent",
                 node -> Behaviors.setup(context -> {
                     opened.complete(
-                            ReplicatedMap.of(context.spawn(ReplicatedMap.create(node, "numbers", SETTINGS), "map")));
+                            MapType.handleOf(context.spawn(ReplicatedMap.create(node, "numbers", SETTINGS), "map")));
                     return Behaviors.receiveMessage(stop -> Behaviors.stopped());
                 }));
         final ReplicatedMap<String, Integer> map = await(opened);

@@ -12,9 +12,9 @@ import com.typesafe.config.ConfigFactory;
 import io.totemic.TotemicSettings;
 import io.totemic.config.ClusterConfig;
 import io.totemic.lock.LockTable;
-import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
+import io.totemic.lock.engine.LockType;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
@@ -60,7 +60,7 @@ final class PrimaryRingTest {
     }
 
     private Attempt acquire(final int node) {
-        return cluster.await(new Locks(tables.on(node)).acquire("a", EXCLUSIVE, Duration.ZERO), A_WHILE);
+        return cluster.await(LockType.handleOf(tables.on(node)).acquire("a", EXCLUSIVE, Duration.ZERO), A_WHILE);
     }
 
     private QuorumLease lease(final int node) {
@@ -169,7 +169,8 @@ final class PrimaryRingTest {
             cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
                     .reconfigure(config(options + ", totem.token = 5000")));
             cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
-            final CompletionStage<Attempt> early = new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
+            final CompletionStage<Attempt> early =
+                    LockType.handleOf(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
             cluster.runFor(Duration.ofMillis(200));
             assertThat(early).isNotDone();
             ((Held) cluster.await(early, Duration.ofMillis(1_800))).close();
@@ -189,7 +190,7 @@ final class PrimaryRingTest {
             cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
                     .reconfigure(config(options + ", totem.token = 5000")));
             final CompletionStage<Attempt> waiting =
-                    new Locks(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));
+                    LockType.handleOf(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));
             final Duration crashedAt = cluster.runFor(A_WHILE).crash(2).now();
             cluster.awaitRing(A_WHILE, 1, 3).runFor(Duration.ofMillis(500));
             assertThat(waiting.toCompletableFuture()).isNotDone();
