@@ -60,7 +60,7 @@ final class Writer {
         }
     }
 
-    /** A new cluster grows between the halves, which gives it a second roster and puts the first into snapshots. */
+    /** The cluster grows between the halves, which gives it a second roster and puts the first into snapshots. */
     private static void writeApplication() throws Exception {
         // The packaged node does this with the directory of Corosync.
         new HostReset(Path.of("corosync"), new NodeFolder(Path.of("application/1"), NodeId.of(1))) // since 0.4
@@ -328,8 +328,8 @@ final class Writer {
     private static synchronized void note(final String name, final Object value) {
         final Object text = value instanceof Place place ? place.life() + " " + place.index() : value;
         try {
-            Files.writeString(
-                    Path.of(cluster, "notes"), name + "=" + text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            final Path file = Path.of(cluster, "notes");
+            Files.writeString(file, name + "=" + text + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (final java.io.IOException failure) {
             throw new java.io.UncheckedIOException(failure);
         }
