@@ -87,7 +87,7 @@ final class KeyTable {
             linknumber | u8 | | 0 | 0..7 | Link that the section describes.
             ringnumber | u8 | | 0 | 0..7 | Old name of linknumber.
             mcastport | u16 | | 5405 | 0, 1..65535 | UDP port of each node whose address names none; must be the same in all files. On a link other than 0, the link number is added to the default.
-            mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast. While a node without capability 30 runs, an even last octet is incremented, and the address after that is joined too.
+            mcastaddr | string | | 239.192.x.y, from cluster_name | | IPv4 multicast group of data frames. Has no effect without totemic.data_destination: multicast.
             ttl | u8 | | 1 | 0..255 | Time to live of datagrams to the multicast group: 1 stays in the subnet, and each router takes 1 off. Has no effect without totemic.data_destination: multicast. Too small: nodes behind a router get their data by unicast. Too large: the data can leave the site.
             knet_link_priority | u8 | | 1 | 0, 1..255 | In passive mode, the link with the highest priority is preferred, and among equals the lowest number.
             knet_ping_interval | u32 | ms | token / (2 * knet_pong_count) | 0, 1..4294967295 | Time between the answers that count towards knet_pong_count. Pings are sent at least every 100 ms, and on a standby link every second. Too small: a link is trusted early. Too large: a repaired link stays down for long.

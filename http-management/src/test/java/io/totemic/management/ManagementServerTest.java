@@ -14,7 +14,7 @@ import io.totemic.ClusterView;
 import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.config.ClusterConfig;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -22,10 +22,11 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.SharedCapabilities;
+import io.totemic.protocol.RingLevels;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.protocol.codec.LevelBits;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.ReplicaRegistry;
 import java.io.IOException;
@@ -37,6 +38,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -373,9 +375,13 @@ final class ManagementServerTest {
     void shouldShowWhoHoldsTheRingDown() throws Exception {
         final ClusterView cluster = cluster(StateName.OPERATIONAL, NodeSet.of(NodeId.of(1), NodeId.of(2)), QUORATE);
         final MembershipStatus membership = cluster.membership();
-        final Capabilities ring = Capabilities.NONE.plus(0);
-        final Capabilities own = ring.plus(7);
-        final TreeMap<NodeId, Capabilities> lackedBy = new TreeMap<>(Map.of(NodeId.of(2), Capabilities.NONE.plus(7)));
+        final RingLevels levels = new RingLevels(
+                Level.V0_7,
+                Optional.of(Level.V0_6),
+                NodeSet.of(NodeId.of(2)),
+                3,
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(NodeId.of(3), "node 3 is refused")));
         answer(new ClusterView(
                 cluster.self(),
                 cluster.configured(),
@@ -388,15 +394,18 @@ final class ManagementServerTest {
                         1,
                         List.of(),
                         List.of(),
-                        new SharedCapabilities(own, ring, lackedBy, 3)),
+                        levels,
+                        List.of()),
                 cluster.quorum(),
                 cluster.tracker(),
                 cluster.drops(),
                 0));
 
-        assertThat(json(get("/cluster/capabilities"))).isEqualTo(json("""
-                {"node": 1, "own": [0, 7], "ring": [0], "lackedBy": {"2": [7]}, "ringsHeldDown": 3}
-                """));
+        assertThat(json(get("/cluster/capabilities")))
+                .isEqualTo(json("""
+                {"node": 1, "ownLevel": "0.7", "ringLevel": "0.6", "own": %s, "ring": %s, "lackedBy": {"2": [43]},
+                 "ringsHeldDown": 3, "refused": {"3": "node 3 is refused"}}
+                """.formatted(LevelBits.numbersOf(Level.V0_7), LevelBits.numbersOf(Level.V0_6))));
     }
 
     private static ClusterView cluster(final StateName state, final NodeSet members, final QuorumVerdict verdict) {
@@ -404,7 +413,17 @@ final class ManagementServerTest {
         return new ClusterView(
                 CONFIG.nodeList().nodes().get(0),
                 CONFIG.nodeList().nodes(),
-                new MembershipStatus(state, ring, ring, members, 1, 1, List.of(), List.of()),
+                new MembershipStatus(
+                        state,
+                        ring,
+                        ring,
+                        members,
+                        1,
+                        1,
+                        List.of(),
+                        List.of(),
+                        RingLevels.beforeFirstRing(Level.CURRENT),
+                        List.of()),
                 new QuorumStatus(
                         verdict,
                         ring,

@@ -10,6 +10,7 @@ import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.config.NodeConfig;
 import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -17,6 +18,7 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.RingLevels;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.TrackerStatus;
 import io.totemic.protocol.codec.FrameFault;
@@ -44,7 +46,17 @@ public final class PlayedNode {
         return new ClusterView(
                 nodes.get(0),
                 nodes,
-                new MembershipStatus(StateName.OPERATIONAL, ring, ring, members, 1, 1, List.of(), List.of()),
+                new MembershipStatus(
+                        StateName.OPERATIONAL,
+                        ring,
+                        ring,
+                        members,
+                        1,
+                        1,
+                        List.of(),
+                        List.of(),
+                        RingLevels.beforeFirstRing(Level.CURRENT),
+                        List.of()),
                 new QuorumStatus(
                         new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2),
                         ring,

@@ -11,7 +11,6 @@ import io.totemic.membership.health.core.HealthEffect;
 import io.totemic.membership.health.core.HealthTimers;
 import io.totemic.membership.health.core.RingOutline;
 import io.totemic.membership.health.core.Survey;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -92,12 +91,7 @@ final class HealthKeeper {
             return Deadlines.NONE;
         }
         check.onRing(outline(), nowNs);
-        check.onJudgingDirection(fsm.sharedCapabilities().ofRing().has(Capability.THIRD_EDITION));
         final long bansNs = fsm.exclusions().onTime(nowNs, effects);
-        if (!settings.capabilities().has(Capability.BEACONS)) {
-            effects.drainTo(this::apply);
-            return bansNs;
-        }
         final long nextNs = Math.min(bansNs, check.onTime(nowNs, effects));
         effects.drainTo(this::apply);
         final long surveyNs = advanceSurvey(nowNs);
@@ -106,10 +100,8 @@ final class HealthKeeper {
     }
 
     private long advanceSurvey(final long nowNs) {
-        final boolean isUnderstood = fsm.sharedCapabilities().ofRing().has(Capability.JOINT_GUARANTEES);
-        final NodeSet peers = isUnderstood ? fsm.installedMembers().minus(settings.self()) : NodeSet.EMPTY;
+        final NodeSet peers = fsm.installedMembers().minus(settings.self());
         survey.onPeers(peers, nowNs);
-        survey.onPieces(fsm.sharedCapabilities().ofRing().has(Capability.BUSY_NETWORKS));
         if (fsm.stateName() != StateName.OPERATIONAL) {
             return Deadlines.NONE;
         }

@@ -31,6 +31,7 @@ import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.OlderJoin;
 import io.totemic.protocol.message.Trial;
 import java.util.List;
 import java.util.OptionalLong;
@@ -62,6 +63,12 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** A JOIN or LEAVE was received. */
     public record JoinReceived(Join join) implements Command {}
+
+    /** A JOIN or LEAVE of a node that is too old was received. No other frames of that process follow. */
+    public record OlderJoinReceived(OlderJoin join) implements Command {}
+
+    /** A node that was too old has restarted, and its frames follow again. */
+    public record RefusalEnded(NodeId node) implements Command {}
 
     /** A commit token was received. */
     public record CommitTokenReceived(CommitToken token) implements Command {}
@@ -245,6 +252,13 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                         m -> step(
                                 m.join().isLeave() ? MembershipInput.LEAVE : MembershipInput.JOIN,
                                 () -> fsm.onJoin(m.join(), time.nowNs(), effects)))
+                .onMessage(
+                        OlderJoinReceived.class,
+                        m -> step(MembershipInput.NODE_ENDED, () -> fsm.onOlderJoin(m.join(), time.nowNs(), effects)))
+                .onMessage(RefusalEnded.class, m -> {
+                    fsm.onRefusalEnded(m.node());
+                    return this;
+                })
                 .onMessage(DeadlinesDue.class, m -> onDeadlinesDue(m.atNs()))
                 .onMessage(
                         CommitTokenReceived.class,
@@ -363,7 +377,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                                     log.operationalEntered(),
                                     fsm.peers(),
                                     fsm.linkFaults(),
-                                    fsm.sharedCapabilities(),
+                                    fsm.levels(),
                                     health.sickNodes()));
                     return this;
                 })
@@ -411,9 +425,9 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     private Behavior<Command> onRingSeqPersisted(final RingSeqPersisted persisted) {
         if (persisted.failure() != null) {
-            // Members of an older build would wait for this node for ever.
+            // With exclude_sick: no, the other members would wait for this node for ever.
             Invariants.check(
-                    fsm.canBeLeftOut(),
+                    settings.excludesSick(),
                     "ring sequence %s cannot be stored: %s",
                     Long.toHexString(persisted.seq()),
                     persisted.failure().getMessage());
@@ -472,6 +486,11 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     @Override
     public void sendJoin(final MembershipEffect.SendJoin effect) {
         frames.broadcastJoin(effect.join());
+    }
+
+    @Override
+    public void sendRefusal(final MembershipEffect.SendRefusal effect) {
+        frames.sendJoin(effect.target(), effect.join());
     }
 
     @Override

@@ -21,6 +21,9 @@ public interface MembershipFrames {
     /** Sends to all nodes of the nodelist. This node receives the frame in the next turn of the loop. */
     void broadcastJoin(Join join);
 
+    /** Sends to one other node. */
+    void sendJoin(NodeId target, Join join);
+
     /** Sends to all other nodes of the nodelist. */
     void broadcastMergeDetect(MergeDetect message);
 

@@ -7,12 +7,10 @@ package io.totemic.membership;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.core.MembershipEffect;
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
-import io.totemic.protocol.SharedCapabilities;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -66,31 +64,13 @@ final class MembershipLog {
         nodes.forEach(node -> TOTEM.info("node {} may rejoin at once: a decision requires it", node));
     }
 
-    /** Logs which capabilities of this node the ring cannot use, and because of which members. */
+    /** Logs that the ring is below the level of this node, and because of which members. */
     void ringHeldDown(final MembershipEffect.RingHeldDown effect) {
-        final SharedCapabilities capabilities = effect.capabilities();
-        if (capabilities.lackedBy().isEmpty()) {
-            TOTEM.info(
-                    "Ring {} does not use capabilities {}, which not all members have.",
-                    effect.ringId(),
-                    capabilities.missing());
-        }
-        capabilities.lackedBy().forEach((node, lacked) -> {
-            if (lacked.has(Capability.CAPABILITIES)) {
-                TOTEM.warn(
-                        "Ring {} does not use capabilities {}: node {} runs a build that does not announce its"
-                                + " capabilities.",
-                        effect.ringId(),
-                        lacked,
-                        node);
-            } else {
-                TOTEM.info(
-                        "Ring {} does not use capabilities {}: node {} does not have them.",
-                        effect.ringId(),
-                        lacked,
-                        node);
-            }
-        });
+        TOTEM.info(
+                "Ring {} works at level {}, which is that of its oldest members{}.",
+                effect.ringId(),
+                effect.level(),
+                listed(": ", effect.behind()));
     }
 
     void entered(final MembershipEffect.StateEntered effect) {

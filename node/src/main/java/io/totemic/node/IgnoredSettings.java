@@ -13,7 +13,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.totemic.Spelling;
 import io.totemic.log.NodeLoggers;
-import io.totemic.settings.ClaimedCapabilities;
+import io.totemic.settings.ClaimedLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class IgnoredSettings {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
 
     /** Read as system properties, and so never from a file. */
-    private static final Set<String> PROPERTIES = Set.of(ClaimedCapabilities.PROPERTY, "totemic.home", "totemic.seed");
+    private static final Set<String> PROPERTIES = Set.of(ClaimedLevel.PROPERTY, "totemic.home", "totemic.seed");
 
     private final SettingNames names;
     private final List<String> findings = new ArrayList<>();

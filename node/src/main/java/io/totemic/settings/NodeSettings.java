@@ -149,8 +149,9 @@ public record NodeSettings(
                         nanos(totem.sendJoinMs()),
                         nanos(totem.consensusMs()),
                         nanos(totem.mergeMs()),
-                        ClaimedCapabilities.ofThisNode(),
-                        totem.excludesSick()),
+                        ClaimedLevel.ofThisNode(),
+                        totem.excludesSick(),
+                        Release.UNKNOWN),
                 new TotemSettings(
                         self,
                         new TokenTimers(
@@ -198,7 +199,7 @@ public record NodeSettings(
                 next.configured(),
                 clusterId,
                 protection,
-                next.membership().with(membership.capabilities()).with(membership.release()),
+                next.membership().with(membership.level()).with(membership.release()),
                 new TotemSettings(
                         self.nodeId(),
                         next.totem().timers(),

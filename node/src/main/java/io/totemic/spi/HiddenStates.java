@@ -87,7 +87,7 @@ public final class HiddenStates {
     /** Only for 0.6, whose singletons, for example, have no prefix. One of them must not run beside ours. */
     @MixedWith(Level.V0_6)
     private static boolean mayHaveHolderWithoutPrefix(final ClusterView view) {
-        return !view.membership().capabilities().ofRing().level().prefixesAllNames();
+        return !view.membership().level().prefixesAllNames();
     }
 
     private static CompletionStage<Verdict> verdictAmong(

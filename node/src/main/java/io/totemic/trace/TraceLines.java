@@ -160,7 +160,7 @@ public final class TraceLines {
 
     private static String regular(final long atNs, final String word, final RegularConfiguration regular) {
         return atNs + " " + word + " " + regular.ringId() + " " + list(regular.members()) + " joined "
-                + list(regular.joined()) + " uses " + regular.capabilities();
+                + list(regular.joined()) + " uses " + regular.level();
     }
 
     /**

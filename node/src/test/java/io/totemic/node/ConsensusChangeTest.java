@@ -7,9 +7,10 @@ package io.totemic.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.MembershipSettings;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +28,9 @@ class ConsensusChangeTest {
                 0,
                 consensusNs,
                 200,
-                Capabilities.OWN,
-                true);
+                Level.CURRENT,
+                true,
+                Release.UNKNOWN);
     }
 
     @Test

@@ -6,7 +6,7 @@ package io.totemic.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumVerdict;
@@ -44,11 +44,8 @@ final class TraceWriterTest {
         final Path file = directory.resolve("trace");
         try (TraceWriter writer = TraceWriter.open(file, SELF, "my own", 100)) {
             writer.configurationDelivered(new TransitionalConfiguration(RING, OLD, NodeSet.of(SELF), NodeSet.EMPTY));
-            writer.configurationDelivered(new RegularConfiguration(
-                    RING,
-                    NodeSet.of(SELF, OTHER),
-                    NodeSet.of(OTHER),
-                    Capabilities.NONE.plus(0).plus(40)));
+            writer.configurationDelivered(
+                    new RegularConfiguration(RING, NodeSet.of(SELF, OTHER), NodeSet.of(OTHER), Level.V0_6));
             writer.originated(frame(7));
             writer.delivered(frame(7));
             writer.delivered(new RegularMessage(OTHER, 8, 0, RING, false, true, new byte[] {-1}));
@@ -57,7 +54,7 @@ final class TraceWriterTest {
         assertThat(events(file))
                 .containsExactly(
                         "transitional 3.1c from 3.4 members 3 left -",
-                        "regular 3.1c 3,5 joined 5 uses 0,40",
+                        "regular 3.1c 3,5 joined 5 uses 0.6",
                         "originated 3.1c:7 3 1e",
                         "delivered 3.1c:7 3 1e",
                         "delivered 3.1c:8 5 1e safe",

@@ -18,7 +18,7 @@ import java.util.List;
  * @param peers connection status of each other node, in ascending order
  * @param linkFaults faulty links that prevent rings from merging, in ascending order; detected only while a node calls
  *     from outside the ring or is quarantined
- * @param capabilities capabilities of the members
+ * @param levels the levels of the ring and its members, and the nodes that are too old for it
  * @param sickNodes the nodes that run but would hold up the ring, as far as this node knows
  */
 public record MembershipStatus(
@@ -30,57 +30,11 @@ public record MembershipStatus(
         long operationalEntered,
         List<PeerStatus> peers,
         List<LinkFault> linkFaults,
-        SharedCapabilities capabilities,
+        RingLevels levels,
         List<SickNode> sickNodes) {
-
-    /** Creates a status without sick nodes. */
-    public MembershipStatus(
-            final StateName state,
-            final RingId ringId,
-            final RingId installedRingId,
-            final NodeSet members,
-            final long gatherEntered,
-            final long operationalEntered,
-            final List<PeerStatus> peers,
-            final List<LinkFault> linkFaults,
-            final SharedCapabilities capabilities) {
-        this(
-                state,
-                ringId,
-                installedRingId,
-                members,
-                gatherEntered,
-                operationalEntered,
-                peers,
-                linkFaults,
-                capabilities,
-                List.of());
-    }
-
-    /** Creates a status without information about capabilities. */
-    public MembershipStatus(
-            final StateName state,
-            final RingId ringId,
-            final RingId installedRingId,
-            final NodeSet members,
-            final long gatherEntered,
-            final long operationalEntered,
-            final List<PeerStatus> peers,
-            final List<LinkFault> linkFaults) {
-        this(
-                state,
-                ringId,
-                installedRingId,
-                members,
-                gatherEntered,
-                operationalEntered,
-                peers,
-                linkFaults,
-                new SharedCapabilities(Capabilities.NONE));
-    }
 
     /** The level of the last installed ring; the oldest level before the first ring. */
     public Level level() {
-        return capabilities.ofRing().level();
+        return levels.ofRing().orElse(Level.OLDEST);
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /**
  * The version and the commit of a build, in the form in which a JOIN carries them. They are only shown to operators:
- * what a ring can do depends on its {@link Capabilities}.
+ * what a ring can do depends on its {@link Level}.
  *
  * @param bits from the highest on: major u8, minor u16, patch u8, and the first eight digits of the commit or 0
  */
@@ -38,6 +38,11 @@ public record Release(long bits) {
 
     private static long numberOf(final Matcher version, final int group) {
         return version.group(group) == null ? 0 : Long.parseLong(version.group(group));
+    }
+
+    /** Whether this version is lower than the release that brought {@code level}. */
+    public boolean isBefore(final Level level) {
+        return Long.compareUnsigned(bits, of(level.toString(), "").bits) < 0;
     }
 
     /** Such as {@code 0.5.0 (1cdd8fcd)}. */

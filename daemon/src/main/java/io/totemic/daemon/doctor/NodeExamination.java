@@ -200,6 +200,9 @@ record NodeExamination(Diagnosis diagnosis, Path file, HostProcesses processes) 
                 http.port(),
                 refusal,
                 "set COROSYNC_OPTIONS=\"-- --http HOST:PORT\" in /etc/default/corosync, and pass the same here");
+        if (refusal.isPresent()) {
+            new RingExamination(diagnosis).examine(http.host() + ":" + http.port());
+        }
     }
 
     private void examinePort(

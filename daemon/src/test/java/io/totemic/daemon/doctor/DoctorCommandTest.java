@@ -6,6 +6,7 @@ package io.totemic.daemon.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
 import io.totemic.membership.StateFiles;
@@ -22,7 +23,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -69,19 +71,36 @@ final class DoctorCommandTest {
     @Test
     void shouldNameAllObstaclesAtOnce() throws IOException {
         write("state", "");
-        try (DatagramSocket udp = new DatagramSocket(0, InetAddress.getLoopbackAddress());
-                ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        final HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
+        node.createContext("/cluster/capabilities", exchange -> {
+            final byte[] body = "{'refused': {'3': 'node 3 is refused: it runs 0.5.0. Upgrade node 3'}}"
+                    .replace('\'', '"')
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, body.length);
+            exchange.getResponseBody().write(body);
+            exchange.close();
+        });
+        node.start();
+        try (DatagramSocket udp = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             final Path file = config("keyfile: " + root.resolve("absent"), udp.getLocalPort());
 
             assertThat(Daemon.commandLine("doctor")
                             .setOut(new PrintWriter(said))
-                            .execute("doctor", "-c", file.toString(), "--http", "127.0.0.1:" + tcp.getLocalPort()))
+                            .execute(
+                                    "doctor",
+                                    "-c",
+                                    file.toString(),
+                                    "--http",
+                                    "127.0.0.1:" + node.getAddress().getPort()))
                     .isOne();
+        } finally {
+            node.stop(0);
         }
         for (final String finding : List.of(
                 "key .*does not exist",
                 "ports .*UDP.*used by java",
                 "ports .*TCP.*used by java",
+                "ring +node 3 is refused: it runs 0.5.0",
                 "state .*not a directory")) {
             assertThat(said.toString()).containsPattern("OBSTACLE +" + finding + ".*\n +remedy: ");
         }

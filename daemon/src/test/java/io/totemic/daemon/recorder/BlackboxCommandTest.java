@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.process.ExitStatus;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -58,7 +58,7 @@ final class BlackboxCommandTest {
     private void live(final String name) {
         final FlightRecorder recorder = FlightRecorder.start(directory, SELF, "demo");
         recorder.configurationDelivered(
-                new RegularConfiguration(RING, NodeSet.of(SELF), NodeSet.of(SELF), Capabilities.NONE));
+                new RegularConfiguration(RING, NodeSet.of(SELF), NodeSet.of(SELF), Level.CURRENT));
         recorder.logged(false, () -> "notice  [MAIN  ] " + name);
         for (int seq = 1; seq <= 3; seq++) {
             recorder.delivered(new RegularMessage(SELF, seq, 0, RING, false, false, new byte[0]));

@@ -7,7 +7,7 @@ package io.totemic.daemon.recorder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RegularConfiguration;
@@ -39,7 +39,7 @@ final class FlightRecorderTest {
     private static final NodeId OTHER = NodeId.of(5);
     private static final RingId RING = new RingId(SELF, 0x1c);
     private static final RegularConfiguration CONFIGURATION =
-            new RegularConfiguration(RING, NodeSet.of(SELF, OTHER), NodeSet.of(OTHER), Capabilities.NONE);
+            new RegularConfiguration(RING, NodeSet.of(SELF, OTHER), NodeSet.of(OTHER), Level.CURRENT);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(30);
 
     @TempDir
@@ -102,7 +102,7 @@ final class FlightRecorderTest {
         assertThat(texts(recording))
                 .containsExactly(
                         "notice  [MAIN  ] early",
-                        "regular 3.1c 3,5 joined 5 uses none",
+                        "regular 3.1c 3,5 joined 5 uses 0.7",
                         "delivered 3.1c:1+63 5 ?",
                         "delivered 3.1c:65+5 5 ?",
                         "originated 3.1c:71 3 ?",
@@ -135,7 +135,7 @@ final class FlightRecorderTest {
 
         final Recording recording = recorded();
         assertThat(texts(recording))
-                .startsWith("regular 3.1c 3,5 joined 5 uses none")
+                .startsWith("regular 3.1c 3,5 joined 5 uses 0.7")
                 .endsWith("end");
         assertThat(recording.entries().get(1).missing()).isEqualTo(Recording.Missing.FRAMES);
         assertThat(recording.entries().stream().filter(entry -> entry.missing() != Recording.Missing.NOTHING))

@@ -67,6 +67,7 @@ public final class StatusPicture {
                 verdict.level(isImpaired
                         || !sources.failedLinks().isEmpty()
                         || !sources.sickNodes().isEmpty()
+                        || !sources.view().membership().levels().refused().isEmpty()
                         || sources.nextStart().isPresent()
                         || sources.ofStates().stream().anyMatch(StateType.Warning::stopsWork)
                         || sources.budget().isNearlyFull()
@@ -129,7 +130,7 @@ public final class StatusPicture {
                 sources.seen().keepers().contains(id),
                 id.equals(sources.view().self().nodeId())
                         ? ThisBuild.release().toString()
-                        : sources.view().membership().capabilities().versions().get(id));
+                        : sources.view().membership().levels().versions().get(id));
     }
 
     private StatusView.Quorum quorum() {

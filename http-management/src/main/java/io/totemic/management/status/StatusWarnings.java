@@ -7,6 +7,7 @@ package io.totemic.management.status;
 import io.totemic.journal.Disturbances;
 import io.totemic.memory.StateUse;
 import io.totemic.protocol.QuorumVerdict;
+import io.totemic.protocol.RingLevels;
 import io.totemic.protocol.codec.FrameFault;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,13 +23,16 @@ final class StatusWarnings {
 
     private static final long RECENT_MS = TimeUnit.HOURS.toMillis(1);
 
-    /** Each start of a node causes some of these. */
-    private static final Set<FrameFault> USUAL = EnumSet.of(FrameFault.EPOCH, FrameFault.REPLAY, FrameFault.HANDSHAKE);
+    /** Each start of a node causes some of these. A node that is too old has a warning of its own. */
+    private static final Set<FrameFault> USUAL =
+            EnumSet.of(FrameFault.EPOCH, FrameFault.REPLAY, FrameFault.HANDSHAKE, FrameFault.OLDER_NODE);
 
     private StatusWarnings() {}
 
     static List<String> of(final StatusSources sources, final List<StatusView.Node> nodes, final Times times) {
-        final List<String> warnings = new ArrayList<>(sources.view().quorum().notices());
+        final RingLevels levels = sources.view().membership().levels();
+        final List<String> warnings = new ArrayList<>(levels.refused().values());
+        warnings.addAll(sources.view().quorum().notices());
         sources.nextStart().ifPresent(start -> warnings.add(start.sentence()));
         sources.certificate().ifPresent(served -> warnings.addAll(served.warnings()));
         sources.sickNodes().stream()
@@ -59,12 +63,9 @@ final class StatusWarnings {
             warnings.add(StatusPicture.count(sources.view().tracker().forgedFrames(), "message")
                     + " in the name of another node cannot be from it");
         }
-        sources.view()
-                .membership()
-                .capabilities()
-                .lackedBy()
-                .forEach((node, lacked) -> warnings.add("node " + node
-                        + " runs another build, without the capabilities " + lacked + " that this node has"));
+        levels.behind()
+                .forEach(node -> warnings.add("node " + node + " holds the ring at level "
+                        + sources.view().membership().level() + ", while this node has " + levels.own()));
         return warnings;
     }
 

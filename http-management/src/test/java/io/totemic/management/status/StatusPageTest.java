@@ -18,6 +18,7 @@ import io.totemic.memory.ClientBudget;
 import io.totemic.memory.Footprint;
 import io.totemic.memory.StateUse;
 import io.totemic.node.ThisBuild;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
@@ -27,6 +28,7 @@ import io.totemic.protocol.QuorumExplanation;
 import io.totemic.protocol.QuorumStatus;
 import io.totemic.protocol.QuorumVerdict;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.RingLevels;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.TrackerStatus;
@@ -303,7 +305,17 @@ final class StatusPageTest {
         final ClusterView view = new ClusterView(
                 CONFIG.nodeList().nodes().get(0),
                 CONFIG.nodeList().nodes(),
-                new MembershipStatus(StateName.OPERATIONAL, RING, RING, members, 1, 1, peers, faults),
+                new MembershipStatus(
+                        StateName.OPERATIONAL,
+                        RING,
+                        RING,
+                        members,
+                        1,
+                        1,
+                        peers,
+                        faults,
+                        RingLevels.beforeFirstRing(Level.CURRENT),
+                        List.of()),
                 new QuorumStatus(
                         new QuorumVerdict(state, 3, members.size(), 2),
                         RING,

@@ -10,7 +10,6 @@ import io.aeron.logbuffer.Header;
 import io.totemic.aeron.LinkCounters.Counter;
 import io.totemic.config.NodeAddress;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.Shown;
 import io.totemic.protocol.crypto.KeyRing;
@@ -129,14 +128,6 @@ public final class AeronLinks implements Links {
      */
     void identify(final long clusterId, final Optional<KeyRing> keys) {
         port.monitor().frames().identify(new PingProof(settings.self(), clusterId, keys));
-    }
-
-    @Override
-    public void onCapabilities(final NodeId peer, final Capabilities capabilities) {
-        final Integer number = peers.get(peer);
-        if (number != null) {
-            port.onCapabilities(number, capabilities);
-        }
     }
 
     private void findPeers() {

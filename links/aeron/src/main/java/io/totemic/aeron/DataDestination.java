@@ -4,10 +4,7 @@
  */
 package io.totemic.aeron;
 
-import io.totemic.protocol.Capability;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 
 /** How data frames reach all peers: {@link MultiDestination} or {@link Multicast}. */
 public sealed interface DataDestination {
@@ -27,26 +24,6 @@ public sealed interface DataDestination {
 
         InetSocketAddress address() {
             return new InetSocketAddress(AeronLinkSettings.resolve(group), port);
-        }
-
-        /** Where builds without {@link Capability#CONFIGURED_GROUP} have their data: the last octet is made odd. */
-        InetSocketAddress olderDataAddress() {
-            return aboveOdd(0);
-        }
-
-        /** Where such builds may send their reports. */
-        InetSocketAddress olderReportAddress() {
-            return aboveOdd(1);
-        }
-
-        private InetSocketAddress aboveOdd(final int distance) {
-            final byte[] address = AeronLinkSettings.resolve(group).getAddress();
-            address[address.length - 1] = (byte) ((address[address.length - 1] | 1) + distance);
-            try {
-                return new InetSocketAddress(InetAddress.getByAddress(address), port);
-            } catch (final UnknownHostException impossible) {
-                throw new IllegalStateException(impossible);
-            }
         }
     }
 }

@@ -135,7 +135,7 @@ final class DriverDirectory {
         }
     }
 
-    /** The last part starts with a letter, so that builds that check only process ids do not take it for their own. */
+    /** The last part is random, because processes in different containers can have the same id. */
     String nameFor(final NodeId node, final long pid) {
         final String unique = Long.toString(ThreadLocalRandom.current().nextLong(Long.MAX_VALUE), Character.MAX_RADIX);
         return String.format(Locale.ROOT, "totemic-%s-%s-%d-x%s", user, node, pid, unique);
@@ -161,7 +161,7 @@ final class DriverDirectory {
         });
     }
 
-    /** Without a lock file (older builds, file systems without locks) only the process id in the name can tell. */
+    /** Without a lock file (on a file system without locks) only the process id in the name can tell. */
     private static boolean isLeftover(final Path directory, final long pid) {
         if (LIVE.contains(directory)) {
             return false;

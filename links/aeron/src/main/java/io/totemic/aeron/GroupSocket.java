@@ -13,24 +13,17 @@ import java.net.NetworkInterface;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
-import java.nio.channels.MembershipKey;
-import java.util.ArrayList;
-import java.util.List;
 import org.agrona.CloseHelper;
 
 /** The socket that receives the multicast group on one interface. Called only by the loop. */
 final class GroupSocket implements AutoCloseable {
 
-    private final DataDestination.Multicast multicast;
-    private final NetworkInterface network;
     private final DatagramChannel channel;
-    private final List<MembershipKey> olderGroups = new ArrayList<>();
 
     /** Joins the group on the interface with the address {@code own}, and lets {@code sender} send to it there. */
     GroupSocket(final DataDestination.Multicast multicast, final InetAddress own, final DatagramChannel sender)
             throws IOException {
-        this.multicast = multicast;
-        network = interfaceOf(own);
+        final NetworkInterface network = interfaceOf(own);
         if (network == null) {
             throw new BindException("no interface has the address");
         }
@@ -60,20 +53,6 @@ final class GroupSocket implements AutoCloseable {
 
     DatagramChannel channel() {
         return channel;
-    }
-
-    /** Joins or leaves the further groups that nodes of older builds send to. */
-    void receiveOlderBuilds(final boolean isNeeded) throws IOException {
-        if (!isNeeded) {
-            olderGroups.forEach(MembershipKey::drop);
-            olderGroups.clear();
-        } else if (olderGroups.isEmpty()) {
-            for (final InetSocketAddress each : List.of(multicast.olderReportAddress(), multicast.olderDataAddress())) {
-                if (!each.equals(multicast.address())) {
-                    olderGroups.add(channel.join(each.getAddress(), network));
-                }
-            }
-        }
     }
 
     @Override

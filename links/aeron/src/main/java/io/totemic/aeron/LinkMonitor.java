@@ -40,9 +40,6 @@ final class LinkMonitor {
         private long reachedSinceNs;
         private final String[] reportedProblems = new String[LinkConfig.LINKS_MAX];
 
-        /** Whether the peer's build proves who it is; null until the peer has shown or said so. */
-        private Boolean isProving;
-
         Peer(final LinksConfig links) {
             choice = new LinkChoice(links);
             chosen = choice.chosen();
@@ -86,20 +83,6 @@ final class LinkMonitor {
 
     ProbeFrames frames() {
         return frames;
-    }
-
-    /** The peer has shown, in a way that only it can, whether its build proves who it is. */
-    void onProves(final int node, final boolean isProving) {
-        peers[node].isProving = isProving;
-    }
-
-    boolean isKnownToProve(final int node) {
-        return Boolean.TRUE.equals(peers[node].isProving);
-    }
-
-    /** Whether answers without a proof count, because the peer has an older build. */
-    boolean isExcusedFromProof(final int node) {
-        return Boolean.FALSE.equals(peers[node].isProving);
     }
 
     /** Sends the pings that are due. Returns whether the state or the use of a link has changed. */

@@ -6,8 +6,6 @@ package io.totemic.aeron;
 
 import io.totemic.config.LinkConfig;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.NodeId;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.link.LinkPlan;
@@ -95,7 +93,7 @@ final class LinkPort implements AutoCloseable {
         this.watch = watch;
         this.monitor = new LinkMonitor(onFailover, this::groupProblem);
         this.group = settings.dataDestination() instanceof DataDestination.Multicast multicast
-                ? new MulticastGroup(multicast, monitor)
+                ? new MulticastGroup(multicast, monitor.frames())
                 : null;
         this.sessionIds = new SessionIds(settings.self(), System.nanoTime());
         change(settings);
@@ -176,14 +174,6 @@ final class LinkPort implements AutoCloseable {
     /** The nodes on the lowest link. They have the same numbers on all. */
     PeerAddresses addresses() {
         return links[0].addresses();
-    }
-
-    /** The peer with this number has said what its build can do. */
-    void onCapabilities(final int peer, final Capabilities capabilities) {
-        monitor.onProves(peer, capabilities.has(Capability.PROVEN_PINGS));
-        if (group != null) {
-            group.onBuild(links[0], peer, !capabilities.has(Capability.CONFIGURED_GROUP));
-        }
     }
 
     LinkMonitor monitor() {
@@ -308,7 +298,7 @@ final class LinkPort implements AutoCloseable {
         if (will == null) {
             final int bytes = reader.current().paths().onProbe(frame, length, source, nowNs);
             if (group != null && bytes > 0) {
-                group.onFrame(links[0], frame, source);
+                group.onFrame(links[0], frame);
             }
             return bytes;
         }

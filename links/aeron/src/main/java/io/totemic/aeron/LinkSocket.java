@@ -205,17 +205,6 @@ final class LinkSocket implements AutoCloseable {
         ReceiveBuffer.askFor(opened, StandardSocketOptions.SO_SNDBUF, settings.sendBufferBytes());
     }
 
-    /** See {@link GroupSocket#receiveOlderBuilds}. A failure is counted, and the next call tries again. */
-    void receiveOlderBuilds(final boolean isNeeded) {
-        try {
-            if (group != null) {
-                group.receiveOlderBuilds(isNeeded);
-            }
-        } catch (final IOException failure) {
-            counters.increment(Counter.SOCKET_ERRORS);
-        }
-    }
-
     /** Whether the kernel has tied the open port to the index of an interface. */
     boolean isTiedToInterface() {
         return isOpen() && (group != null || HostInterface.isNeededFor(own.getAddress()));

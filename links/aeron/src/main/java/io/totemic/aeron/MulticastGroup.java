@@ -12,9 +12,7 @@ import io.totemic.totem.link.core.LinkHealth;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.slf4j.Logger;
@@ -23,67 +21,29 @@ import org.slf4j.Logger;
  * Sends data to the multicast group, and finds the peers that do not receive it there, as behind a switch that snoops
  * IGMP without a querier. It pings the group, and peers answer by unicast.
  *
- * <p>Older builds know only groups with an odd last octet, and send reports to the group after that. These groups are
- * used while a peer of such a build is heard. Called only by the loop.
+ * <p>Called only by the loop.
  */
 final class MulticastGroup {
     private static final Logger LOG = NodeLoggers.get("totemic.TOTEM");
     private static final long PROBE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final DataDestination.Multicast multicast;
-    private final LinkMonitor monitor;
     private final ProbeFrames frames;
     private final long number;
     private final SentPings pings = new SentPings();
     private final List<GroupHearing> hearings = new ArrayList<>();
-    private final BitSet olderPeers = new BitSet();
-    private boolean isOlderPeerHeard;
-    private InetSocketAddress address;
+    private final InetSocketAddress address;
     private long nextProbeNs = System.nanoTime();
     private int longestSentBytes;
 
-    MulticastGroup(final DataDestination.Multicast multicast, final LinkMonitor monitor) {
-        this.multicast = multicast;
+    MulticastGroup(final DataDestination.Multicast multicast, final ProbeFrames frames) {
         this.address = multicast.address();
-        this.monitor = monitor;
-        frames = monitor.frames();
+        this.frames = frames;
         number = frames.draw();
-        logGroup();
-    }
-
-    private void logGroup() {
         LOG.info(
                 "Data goes to the multicast group {}, UDP port {}, with ttl {}",
                 Shown.address(address.getAddress()),
                 address.getPort(),
                 multicast.ttl());
-    }
-
-    /** The peer with this number has said whether its build is an older one. */
-    void onBuild(final UdpLink link, final int node, final boolean isOlder) {
-        olderPeers.set(node, isOlder);
-        chooseGroups(link);
-    }
-
-    private void chooseGroups(final UdpLink link) {
-        final OptionalInt older = olderPeers.stream()
-                .filter(node -> link.addresses().isPeer(node) && link.isHeard(node))
-                .findFirst();
-        link.socket().receiveOlderBuilds(older.isPresent());
-        if (older.isPresent() == isOlderPeerHeard) {
-            return;
-        }
-        isOlderPeerHeard = older.isPresent();
-        address = isOlderPeerHeard ? multicast.olderDataAddress() : multicast.address();
-        if (isOlderPeerHeard) {
-            LOG.info(
-                    "Node {} runs an older build, so data goes to the multicast group {}, and its reports may go to {}",
-                    link.addresses().node(older.getAsInt()),
-                    Shown.address(address.getAddress()),
-                    Shown.address(multicast.olderReportAddress().getAddress()));
-        } else {
-            logGroup();
-        }
     }
 
     private GroupHearing hearing(final int node) {
@@ -123,7 +83,6 @@ final class MulticastGroup {
             return;
         }
         nextProbeNs = nowNs + PROBE_NS;
-        chooseGroups(link);
         for (int node = 0; node < link.addresses().numbers(); node++) {
             hearing(node).onProbe(link.isHeard(node) && link.paths().isProven(node, nowNs));
             longestSentBytes = needsCopy(link, node) ? datagramBytes : longestSentBytes;
@@ -135,7 +94,7 @@ final class MulticastGroup {
     }
 
     /** Handles a well-formed probe or answer, of which it takes only the answers to its own probes. */
-    void onFrame(final UdpLink link, final DirectBuffer frame, final InetSocketAddress source) {
+    void onFrame(final UdpLink link, final DirectBuffer frame) {
         final long ping = ProbeFrames.number(frame) - number;
         if (!ProbeFrames.isAnswer(frame) || !pings.isOpen(ping)) {
             return;
@@ -143,9 +102,8 @@ final class MulticastGroup {
         final PeerAddresses addresses = link.addresses();
         for (int node = 0; node < addresses.numbers(); node++) {
             final boolean isOfPeer = addresses.isPeer(node)
-                    && (ProbeFrames.hasProof(frame)
-                            ? frames.judge(frame, addresses.node(node), pings.nonce(ping)) == PingProof.Verdict.PROVEN
-                            : monitor.isExcusedFromProof(node) && source.equals(addresses.of(node)));
+                    && ProbeFrames.hasProof(frame)
+                    && frames.judge(frame, addresses.node(node), pings.nonce(ping)) == PingProof.Verdict.PROVEN;
             if (isOfPeer) {
                 hearing(node).onAnswer();
             }

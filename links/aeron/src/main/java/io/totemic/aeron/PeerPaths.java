@@ -238,7 +238,7 @@ final class PeerPaths {
             return 0;
         }
         if (ProbeFrames.isProbe(frame) && frames.isIdentified()) {
-            countAnswered(source, ProbeFrames.isPing(frame), bytes, socket.send(frames.answer(frame), source));
+            countAnswered(source, ProbeFrames.hasProof(frame), bytes, socket.send(frames.answer(frame), source));
         } else if (ProbeFrames.isAnswer(frame)) {
             for (int node = 0; node < peers.length; node++) {
                 final long ping = ProbeFrames.number(frame) - peers[node].number;
@@ -291,14 +291,15 @@ final class PeerPaths {
     private boolean isOfPeer(final int node, final long ping, final UnsafeBuffer answer, final long nowNs) {
         final SentPings pings = peers[node].pings;
         if (!ProbeFrames.hasProof(answer)) {
-            if (monitor.isKnownToProve(node)) {
-                refuse(node, "a node of an older build", nowNs);
-            }
-            return monitor.isExcusedFromProof(node);
+            pings.onRefused(
+                    "the node that answers there cannot prove who it is, as before release 0.4; upgrade it, or check"
+                            + " ring" + link.number() + "_addr",
+                    nowNs);
+            return false;
         }
         final PingProof.Verdict verdict = frames.judge(answer, addresses.node(node), pings.nonce(ping));
         switch (verdict) {
-            case PROVEN -> monitor.onProves(node, true);
+            case PROVEN -> {}
             case OTHER_CLUSTER -> refuse(node, "a node of another cluster", nowNs);
             case OTHER_NODE -> refuse(node, "node " + Integer.toUnsignedString(ProbeFrames.sender(answer)), nowNs);
             case OTHER_KEY ->

@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  0  Aeron's header: length, version, kind (probe or answer), type
  *  8  number  u64  known only to a receiver of the probe, and repeated in the answer
  * 16  asked   u32  length of the probe
- * 20  mark    u8   0 path probe or plain answer, 1 ping of a build without proofs, 2 with a {@link PingProof}
+ * 20  mark    u8   0 path probe or plain answer, 2 ping or its answer, with a {@link PingProof}
  * 24  the block of the proof, if the mark is 2
  * </pre>
  *
@@ -116,10 +116,6 @@ final class ProbeFrames {
 
     static boolean isAnswer(final DirectBuffer frame) {
         return frame.getByte(HeaderFlyweight.FLAGS_FIELD_OFFSET) == ANSWER;
-    }
-
-    static boolean isPing(final DirectBuffer probe) {
-        return probe.getByte(MARK_OFFSET) != PLAIN;
     }
 
     static boolean hasProof(final DirectBuffer frame) {

@@ -12,9 +12,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.totemic.aeron.DataDestination.MultiDestination;
 import io.totemic.aeron.DataDestination.Multicast;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
-import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
@@ -112,21 +109,10 @@ final class ChangingInterfacesTest {
     }
 
     @Test
-    void shouldUseTheGroupsOfOlderBuildsOnlyWhileOneRuns() {
+    void shouldUseAGroupWithAnEvenLastOctet() {
         try (LinkBench bench = new LinkBench(2, PORT, WINDOW, new Multicast("239.20.91.2", PORT + 1, 45))) {
             assertThat(isLogged("group 239.20.91.2, UDP port 35472, with ttl 45"))
                     .isTrue();
-
-            bench.node(1)
-                    .onCapabilities(
-                            NodeId.of(2),
-                            Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.CONFIGURED_GROUP.number())));
-            bench.await(() -> isLogged("group 239.20.91.3, and its reports may go to 239.20.91.4"));
-            awaitData(bench);
-
-            log.list.clear();
-            bench.node(1).onCapabilities(NodeId.of(2), Capabilities.OWN);
-            assertThat(isLogged("group 239.20.91.2")).isTrue();
             awaitData(bench);
         }
     }

@@ -11,7 +11,6 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.totemic.config.LinkConfig;
 import io.totemic.config.LinkMode;
 import io.totemic.config.LinksConfig;
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -263,7 +262,7 @@ final class RedundantLinksTest {
     }
 
     @Test
-    void shouldCountAnswersWithoutProofOnlyForAPeerOfAnOlderBuild() throws IOException {
+    void shouldNotCountAnswersWithoutProof() throws IOException {
         final ProbeFrames older = new ProbeFrames();
         letAnswer(ping -> {
             // An older build knows no mark for a proof.
@@ -271,12 +270,11 @@ final class RedundantLinksTest {
             return older.answer(ping);
         });
         start(LinkMode.PASSIVE, 0, 1);
-        awaitProblem(1, "a node of an older build answers");
+        awaitProblem(1, "cannot prove who it is");
 
         carriedBytes[0] = 0;
         awaitState(0, LinkStatus.State.DOWN);
-        nodes.get(0).onCapabilities(NodeId.of(2), Capabilities.parse("0,13"));
-        awaitState(1, LinkStatus.State.UP);
+        awaitState(1, LinkStatus.State.DOWN);
     }
 
     @Test

@@ -4,7 +4,6 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -75,9 +74,7 @@ final class Callers {
      * this node hears it, the other members are informed.
      */
     boolean isTooSoon(final NodeId caller, final long nowNs) {
-        if (fsm.installedMembers().size() == 1
-                || !fsm.understanding.shared().ofRing().has(Capability.HEARING_OF_CALLERS)
-                || !connectivity.isTooSoon(caller, fsm.installedMembers(), nowNs)) {
+        if (fsm.installedMembers().size() == 1 || !connectivity.isTooSoon(caller, fsm.installedMembers(), nowNs)) {
             return false;
         }
         if (connectivity.isNewToOthers(caller, nowNs)) {

@@ -52,7 +52,7 @@ final class Commit extends MembershipState {
         if (sealed != null && fsm.isPersisted(token.ringId()) && !isPrepared) {
             isPrepared = true;
             token = CommitRound.fill(token, fsm.installedRingId(), sealed)
-                    .restrictedTo(fsm.capabilities())
+                    .restrictedTo(fsm.settings().level())
                     .forwardedBy(fsm.self());
             fsm.sendCommitToken(token, nowNs, out);
         }
@@ -67,7 +67,7 @@ final class Commit extends MembershipState {
                 && received.members().equals(token.members())
                 && CommitRound.isComplete(received)
                 && CommitRound.hasEntryOf(received, fsm.self(), fsm.installedRingId(), sealed)
-                && fsm.capabilities().hasAll(received.capabilities())) {
+                && received.level().compareTo(fsm.settings().level()) <= 0) {
             fsm.enterRecovery(received, sealed, nowNs, out);
         }
     }

@@ -57,6 +57,7 @@ final class Connectivity {
 
     private final NodeId self;
     private final Exclusions exclusions;
+    private final PeerLevels levels;
     private long intervalNs;
     private long consensusNs;
     private final SortedMap<NodeId, Peer> peers = new TreeMap<>();
@@ -70,7 +71,8 @@ final class Connectivity {
 
     private long lostRingSeq;
 
-    Connectivity(final MembershipSettings settings, final Exclusions exclusions) {
+    Connectivity(final MembershipSettings settings, final Exclusions exclusions, final PeerLevels levels) {
+        this.levels = levels;
         this.exclusions = exclusions;
         self = settings.self();
         configure(settings);
@@ -159,7 +161,8 @@ final class Connectivity {
             final boolean isHeard = candidates.contains(node) && peer.hasShownSince(gatherBeganNs);
             if (members.contains(node)) {
                 exclusions.absenceOf(node).included(nowNs);
-            } else if (leavers.contains(node)) {
+            } else if (leavers.contains(node) || levels.refused().contains(node)) {
+                // Its next call is that of a new run.
                 exclusions.absenceOf(node).left();
             } else if (isHeard || before.contains(node)) {
                 final long holdNs = exclusions.absenceOf(node).excluded(isHeard, consensusNs, nowNs);
@@ -370,7 +373,8 @@ final class Connectivity {
             }
         }
         final SortedSet<LinkFault> found = new TreeSet<>();
-        for (final NodeId from : peers.keySet()) {
+        // It is no fault of a link that this node does not listen to a node that is too old.
+        for (final NodeId from : NodeSet.copyOf(peers.keySet()).minus(levels.refused())) {
             final NodeId witness = witnessOf(from, heardBy);
             for (final Map.Entry<NodeId, NodeSet> to : heardBy.entrySet()) {
                 if (witness != null

@@ -74,8 +74,7 @@ final class Gather extends MembershipState {
      * Corosync, which would adopt its failed list. A late member may have it from a node that the others have excluded.
      */
     private boolean wouldSplitMajority(final Join join) {
-        return fsm.judgesByProgress()
-                && !join.isLeave()
+        return !join.isLeave()
                 && fsm.installedMembers().contains(join.sender())
                 && fsm.isMajority(consensus.and(fsm.installedMembers()).minus(join.sender()))
                 && !fsm.isMajority(fsm.sets().candidates().minus(join.failedList()));

@@ -6,11 +6,11 @@ package io.totemic.membership.core;
 
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.SharedCapabilities;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -39,6 +39,8 @@ public sealed interface MembershipEffect {
         void linkFaultFound(LinkFaultFound effect);
 
         void quarantined(Quarantined effect);
+
+        void sendRefusal(SendRefusal effect);
 
         void ringHeldDown(RingHeldDown effect);
 
@@ -114,8 +116,16 @@ public sealed interface MembershipEffect {
         }
     }
 
-    /** Log that the ring cannot use a capability of this node because a member lacks it. */
-    record RingHeldDown(RingId ringId, SharedCapabilities capabilities) implements MembershipEffect {
+    /** Send a JOIN that excludes a node which is too old, to that node alone. */
+    record SendRefusal(NodeId target, Join join) implements MembershipEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendRefusal(this);
+        }
+    }
+
+    /** Log that the ring is below the level of this node, because of the members that are {@code behind}. */
+    record RingHeldDown(RingId ringId, Level level, NodeSet behind) implements MembershipEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.ringHeldDown(this);

@@ -15,12 +15,13 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PeerStatus;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.RingId;
-import io.totemic.protocol.SharedCapabilities;
+import io.totemic.protocol.RingLevels;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.OlderJoin;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -69,6 +70,8 @@ import java.util.function.LongUnaryOperator;
  * <p>With {@code totemic.silence}, a ring with a majority drops the JOIN of an outsider that excludes one of its
  * members, and the JOIN of a member that ends the ring also counts in GATHER. Nodes that the health check finds unfit
  * count as quarantined, and are excluded at once if another node names them as candidates.
+ *
+ * <p>The JOIN of a node that is too old counts as the end of that node, and is answered if it names this one.
  *
  * <p>This class filters the inputs; the states and {@link RingFormation} act on them. Not thread-safe; called only by
  * the membership actor. Source: paper section 5.
@@ -131,6 +134,24 @@ public final class MembershipFsm {
             return;
         }
         formation.onJoin(onlyConfigured(join), nowNs, out);
+    }
+
+    /**
+     * A node that is too old has called. Until {@link #onRefusalEnded}, it is excluded whenever another node names it,
+     * and the caller passes on no other frames of it.
+     */
+    public void onOlderJoin(final OlderJoin join, final long nowNs, final Effects<MembershipEffect> out) {
+        if (formation.settings().configured().contains(join.sender())) {
+            formation.levels.refuse(join);
+            if (formation.isListening()) {
+                formation.turnAway(join, nowNs, out);
+            }
+        }
+    }
+
+    /** A node that was too old has restarted. */
+    public void onRefusalEnded(final NodeId node) {
+        formation.levels.endRefusal(node);
     }
 
     /** A data frame arrived that belongs neither to the current ring nor to the previous one. */
@@ -246,14 +267,6 @@ public final class MembershipFsm {
         formation.onWitnesses(nodes);
     }
 
-    /** Whether the nodes that wait for this one can exclude it, as far as their builds are known. */
-    public boolean canBeLeftOut() {
-        final NodeSet others = formation.sets().candidates().minus(formation.self());
-        return formation.exclusions.excludesSick()
-                && (formation.installedMembers().isEmpty() || formation.judgesByProgress())
-                && others.and(formation.understanding.withoutBeacons()).isEmpty();
-    }
-
     /** Whether the protocol has started, and this node has not left. */
     public boolean isListening() {
         return formation.isListening();
@@ -270,10 +283,9 @@ public final class MembershipFsm {
                 formation.installedMembers(),
                 formation.sets().candidates(),
                 formation.state() instanceof Gather gather ? gather.unreadyStrangers() : NodeSet.EMPTY,
-                configured.minus(formation.self()).minus(formation.understanding.withoutBeacons()),
+                configured.minus(formation.self()),
                 configured.size(),
                 rule,
-                formation.judgesByProgress(),
                 isWaitingForDisk || formation.isWaitingForDisk());
     }
 
@@ -348,9 +360,9 @@ public final class MembershipFsm {
         return formation.connectivity.status();
     }
 
-    /** Capabilities of the members of the last installed ring. */
-    public SharedCapabilities sharedCapabilities() {
-        return formation.understanding.shared();
+    /** The levels of the last installed ring and its members, and the nodes that are refused. */
+    public RingLevels levels() {
+        return formation.levels.status();
     }
 
     /** Faulty links that prevent rings from merging, in ascending order. */
@@ -380,7 +392,7 @@ public final class MembershipFsm {
                 join.failedList().and(formation.settings().configured()),
                 join.ringSeq(),
                 join.isLeave(),
-                join.capabilities(),
+                join.level(),
                 join.nodelist(),
                 join.release());
     }

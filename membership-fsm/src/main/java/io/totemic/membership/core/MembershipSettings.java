@@ -4,7 +4,6 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -22,9 +21,10 @@ import io.totemic.protocol.Release;
  * @param consensusNs time after which nodes that have not agreed are excluded
  * @param mergeNs interval at which a node reports which nodes it hears while it has quarantined one or is called from
  *     outside its ring
- * @param capabilities capabilities of the node
+ * @param level the level that the node announces
  * @param excludesSick whether a node that answers may be left out for being sick
- * @param release what the node says that it runs
+ * @param release what the node says that it runs; unknown for a simulated node, whose frames must not depend on the
+ *     commit
  */
 public record MembershipSettings(
         NodeId self,
@@ -35,7 +35,7 @@ public record MembershipSettings(
         long sendJoinNs,
         long consensusNs,
         long mergeNs,
-        Capabilities capabilities,
+        Level level,
         boolean excludesSick,
         Release release) {
 
@@ -46,32 +46,6 @@ public record MembershipSettings(
         if (!configured.contains(self)) {
             throw new IllegalArgumentException("node " + self + " is not in the nodelist " + configured);
         }
-    }
-
-    /** Without a release, as for a simulated node, whose frames must not depend on the commit. */
-    public MembershipSettings(
-            final NodeId self,
-            final NodeSet configured,
-            final long tokenNs,
-            final long tokenRetransmitNs,
-            final long joinNs,
-            final long sendJoinNs,
-            final long consensusNs,
-            final long mergeNs,
-            final Capabilities capabilities,
-            final boolean excludesSick) {
-        this(
-                self,
-                configured,
-                tokenNs,
-                tokenRetransmitNs,
-                joinNs,
-                sendJoinNs,
-                consensusNs,
-                mergeNs,
-                capabilities,
-                excludesSick,
-                Release.UNKNOWN);
     }
 
     /** These settings with another release. */
@@ -85,13 +59,13 @@ public record MembershipSettings(
                 sendJoinNs,
                 consensusNs,
                 mergeNs,
-                capabilities,
+                level,
                 excludesSick,
                 newRelease);
     }
 
-    /** These settings with other capabilities. */
-    public MembershipSettings with(final Capabilities newCapabilities) {
+    /** These settings with another level. */
+    public MembershipSettings with(final Level newLevel) {
         return new MembershipSettings(
                 self,
                 configured,
@@ -101,7 +75,7 @@ public record MembershipSettings(
                 sendJoinNs,
                 consensusNs,
                 mergeNs,
-                newCapabilities,
+                newLevel,
                 excludesSick,
                 release);
     }
@@ -117,7 +91,7 @@ public record MembershipSettings(
                 sendJoinNs,
                 consensusNs,
                 mergeNs,
-                capabilities,
+                level,
                 excludesSick,
                 release);
     }
@@ -133,7 +107,7 @@ public record MembershipSettings(
                 sendJoinNs,
                 newConsensusNs,
                 mergeNs,
-                capabilities,
+                level,
                 excludesSick,
                 release);
     }
@@ -147,14 +121,5 @@ public record MembershipSettings(
      */
     public long joinPauseMaxNs() {
         return JOIN_PAUSE_MAX * joinNs;
-    }
-
-    /** These settings with another level. */
-    public MembershipSettings with(final Level newLevel) {
-        return with(newLevel.capabilities());
-    }
-
-    public Level level() {
-        return capabilities.level();
     }
 }

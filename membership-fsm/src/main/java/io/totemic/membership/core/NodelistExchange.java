@@ -4,7 +4,6 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
@@ -68,9 +67,7 @@ final class NodelistExchange {
         if (join.nodelist() == edition) {
             strangers.remove(join.sender());
         }
-        if (join.nodelist() == edition
-                || join.isLeave()
-                || !join.capabilities().and(settings.capabilities()).has(Capability.NODELISTS)) {
+        if (join.nodelist() == edition || join.isLeave()) {
             return false;
         }
         tell(join.sender(), join.nodelist() > edition, nowNs, out);

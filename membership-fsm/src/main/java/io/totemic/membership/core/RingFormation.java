@@ -5,8 +5,6 @@
 package io.totemic.membership.core;
 
 import io.totemic.membership.health.core.Exclusions;
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.GatherReason;
@@ -18,6 +16,7 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
+import io.totemic.protocol.message.OlderJoin;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -40,7 +39,7 @@ final class RingFormation {
     private final Callers callers;
     final NodelistExchange nodelists;
     private final RingSeqReservation reservation = new RingSeqReservation();
-    final PeerCapabilities understanding;
+    final PeerLevels levels;
 
     private MembershipState state;
     private RingId ringId;
@@ -63,10 +62,10 @@ final class RingFormation {
         listed = settings.configured();
         joins = new JoinSender(settings, deadlines, random);
         exclusions = new Exclusions(settings.self());
-        connectivity = new Connectivity(settings, exclusions);
+        levels = new PeerLevels(settings.level());
+        connectivity = new Connectivity(settings, exclusions, levels);
         callers = new Callers(this, connectivity, deadlines);
         nodelists = new NodelistExchange(settings);
-        understanding = new PeerCapabilities(settings.capabilities(), settings.release());
         sets = new ProcessSets(NodeSet.of(settings.self()), NodeSet.EMPTY);
     }
 
@@ -97,6 +96,7 @@ final class RingFormation {
 
     private void apply(final MembershipSettings changed) {
         settings = changed;
+        levels.configure(changed.configured());
         joins.configure(changed);
         nodelists.configure(changed);
         connectivity.configure(changed);
@@ -117,8 +117,9 @@ final class RingFormation {
                 sets.failedList().plus(self()),
                 ringId.seq(),
                 true,
-                capabilities(),
-                nodelists.edition())));
+                settings.level(),
+                nodelists.edition(),
+                settings.release())));
     }
 
     boolean isListening() {
@@ -152,7 +153,7 @@ final class RingFormation {
     /** Notes what a JOIN or LEAVE says of its sender, and passes it to the state. */
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
         connectivity.heard(join.sender(), nowNs);
-        understanding.heard(join);
+        levels.heard(join);
         highestRingSeq = RingId.youngerSeq(highestRingSeq, join.ringSeq());
         if (!join.isLeave()) {
             departed = departed.minus(join.sender());
@@ -165,6 +166,29 @@ final class RingFormation {
         }
         state.onJoin(join, nowNs, out);
         reservation.reserve(nextRingSeq(), out);
+    }
+
+    /**
+     * Gives up a node that is too old. If it waits for this node, it gets a JOIN that excludes it, which every release
+     * answers by excluding this node. So its ring goes on without a consensus timeout, and ignores this node from then
+     * on, as it would behind a missing link. The JOIN goes to no other node, because it would end the ring of this one.
+     */
+    void turnAway(final OlderJoin join, final long nowNs, final Effects<MembershipEffect> out) {
+        if (join.candidates().contains(self())) {
+            final NodeSet older = NodeSet.of(join.sender());
+            out.add(new MembershipEffect.SendRefusal(
+                    join.sender(),
+                    new Join(
+                            self(),
+                            older.plus(self()),
+                            older,
+                            join.ringSeq(),
+                            false,
+                            settings.level(),
+                            join.nodelist(),
+                            settings.release())));
+        }
+        state.onEnded(join.sender(), nowNs, out);
     }
 
     void onRingSeqPersisted(final long seq, final long nowNs, final Effects<MembershipEffect> out) {
@@ -183,10 +207,6 @@ final class RingFormation {
 
     Callers callers() {
         return callers;
-    }
-
-    Capabilities capabilities() {
-        return settings.capabilities();
     }
 
     ProcessSets sets() {
@@ -234,19 +254,11 @@ final class RingFormation {
     }
 
     /**
-     * Whether members may be excluded before the consensus timeout. That is safe only if promises protect their leases.
-     */
-    boolean judgesByProgress() {
-        final Capabilities ofRing = understanding.shared().ofRing();
-        return ofRing.has(Capability.BEACONS) && ofRing.has(Capability.PULSES);
-    }
-
-    /**
      * Whether disagreements with other rings are settled at once instead of by the consensus timeout. That can cost a
      * small ring a member while links are missing, so only {@code totemic.silence} asks for it.
      */
     boolean settlesAtOnce() {
-        return hasSilence && judgesByProgress();
+        return hasSilence && !installedMembers.isEmpty();
     }
 
     void onSilenceInForce(final boolean isInForce) {
@@ -294,6 +306,8 @@ final class RingFormation {
         }
         // Nodes that know nothing of a sick node would bring it along.
         exclude(exclusions.unfit().and(sets.procList()).minus(installedMembers));
+        // A node of the previous release shares rings with nodes that are too old for this one.
+        exclude(levels.refused().and(sets.procList()));
     }
 
     /**
@@ -301,9 +315,7 @@ final class RingFormation {
      * A node that is alone cannot tell, since they may not have noticed yet that it has restarted or left their ring.
      */
     private boolean mayBeBelievedAgainst(final NodeId accuser) {
-        return installedMembers.size() <= 1
-                ? capabilities().has(Capability.BEACONS)
-                : installedMembers.contains(accuser) && judgesByProgress();
+        return installedMembers.size() <= 1 || installedMembers.contains(accuser);
     }
 
     /**
@@ -392,9 +404,9 @@ final class RingFormation {
                 sets.failedList(),
                 ringId.seq(),
                 false,
-                capabilities(),
+                settings.level(),
                 nodelists.edition(),
-                understanding.announced());
+                settings.release());
     }
 
     /**
@@ -415,9 +427,7 @@ final class RingFormation {
      */
     void awaitFurtherJoins(final long nowNs) {
         final long graceNs = Math.min(2 * settings.joinPauseMaxNs(), settings.consensusNs() / 2);
-        if (judgesByProgress()) {
-            deadlines.postpone(MembershipDeadline.CONSENSUS, nowNs + graceNs);
-        }
+        deadlines.postpone(MembershipDeadline.CONSENSUS, nowNs + graceNs);
     }
 
     void awaitCommitToken(final long nowNs) {
@@ -509,7 +519,7 @@ final class RingFormation {
                 CommitRound.isExchangeNeeded(token, transitional),
                 CommitRound.sendsFromSeq(token, transitional, self()),
                 CommitRound.highestDelivered(token, transitional, sealed),
-                token.capabilities());
+                token.level());
         final CommitToken forwarded = token.forwardedBy(self());
         state = new Recovery(this, plan, forwarded);
         out.add(entered(StateName.RECOVERY, null));
@@ -528,7 +538,7 @@ final class RingFormation {
                 plan.joined(),
                 plan.left(),
                 plan.left().minus(leavers)));
-        understanding.installed(plan, out);
+        levels.installed(plan, out);
         connectivity.onRingChange(installedRingId, installedMembers, plan.members());
         connectivity
                 .installed(plan.members(), installedMembers, sets.procList(), leavers, nowNs)

@@ -13,7 +13,8 @@ import static io.totemic.membership.core.FsmDriver.none;
 import static io.totemic.membership.core.FsmDriver.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
@@ -117,10 +118,10 @@ class CommitTokenPaperTest {
                 2,
                 nodes(1, 2),
                 Arrays.asList(entry(OLD, 9, true), entry(OLD, 9, true)),
-                Capabilities.NONE));
+                Level.CURRENT));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
         driver.commitToken(new CommitToken(
-                node(2), 3, attempt, 2, nodes(1, 2), Arrays.asList(own, entry(OLD, 9, true)), Capabilities.NONE));
+                node(2), 3, attempt, 2, nodes(1, 2), Arrays.asList(own, entry(OLD, 9, true)), Level.CURRENT));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.RECOVERY);
     }
 
@@ -140,11 +141,11 @@ class CommitTokenPaperTest {
                 driver.lastToken().entries().get(0), entry(old, 21, false), entry(initialRingOf(node(4)), 0, true));
 
         final List<MembershipEffect> effects =
-                driver.commitToken(new CommitToken(node(4), 3, attempt, 3, nodes(1, 2, 4), entries, Capabilities.NONE));
+                driver.commitToken(new CommitToken(node(4), 3, attempt, 3, nodes(1, 2, 4), entries, Level.CURRENT));
 
         assertThat(driver.lastToken().entries().get(0)).isEqualTo(new MemberEntry(old, 20, 19, false));
         final RecoveryPlan plan = new RecoveryPlan(
-                attempt, nodes(1, 2, 4), old, nodes(1, 2, 3), nodes(1, 2), true, 22, 21, Capabilities.NONE);
+                attempt, nodes(1, 2, 4), old, nodes(1, 2, 3), nodes(1, 2), true, 22, 21, Level.CURRENT);
         assertThat(effects.get(1)).isEqualTo(new MembershipEffect.Recover(plan));
         assertThat(plan.joined()).isEqualTo(nodes(4));
         assertThat(plan.left()).isEqualTo(nodes(3));
@@ -177,7 +178,7 @@ class CommitTokenPaperTest {
         final List<MemberEntry> entries =
                 Arrays.asList(new MemberEntry(initialRingOf(node(1)), 3, 2, true), null, null);
         final MembershipEffect sent = new MembershipEffect.SendCommitToken(
-                node(2), new CommitToken(node(1), 1, attempt, 1, nodes(1, 2, 3), entries, Capabilities.NONE));
+                node(2), new CommitToken(node(1), 1, attempt, 1, nodes(1, 2, 3), entries, Level.CURRENT));
 
         assertThat(sealedFirst.sealReport(attempt, 3, 3, 2)).isEmpty();
         assertThat(sealedFirst.ringSeqPersisted()).containsExactly(sent);
@@ -271,7 +272,7 @@ class CommitTokenPaperTest {
 
         assertThat(driver.commitToken(own)).isEmpty();
         final CommitToken leftOut =
-                new CommitToken(node(1), 4, own.ringId(), 3, own.members(), own.entries(), Capabilities.NONE);
+                new CommitToken(node(1), 4, own.ringId(), 3, own.members(), own.entries(), Level.CURRENT);
         assertThat(driver.commitToken(leftOut)).isEmpty();
     }
 
@@ -321,8 +322,8 @@ class CommitTokenPaperTest {
         final CommitToken ours = driver.firstRotationEnd();
         final RingId twin = ring(3, ours.ringId().seq());
 
-        final CommitToken theirs = new CommitToken(
-                ours.sender(), ours.tokenSeq(), twin, 3, ours.members(), ours.entries(), Capabilities.NONE);
+        final CommitToken theirs =
+                new CommitToken(ours.sender(), ours.tokenSeq(), twin, 3, ours.members(), ours.entries(), Level.CURRENT);
         assertThat(driver.commitToken(theirs)).isEmpty();
         assertThat(driver.tokenLost(twin)).isEmpty();
 
@@ -383,7 +384,7 @@ class CommitTokenPaperTest {
 
         assertThat(driver.after(FsmDriver.CONSENSUS_NS))
                 .contains(new MembershipEffect.SendJoin(
-                        new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE, 0)));
+                        new Join(node(2), nodes(1, 2, 3), nodes(3), 1, false, Level.CURRENT, 0, Release.UNKNOWN)));
     }
 
     private static MemberEntry entry(final RingId old, final int aru, final boolean isAllReceived) {
@@ -396,6 +397,6 @@ class CommitTokenPaperTest {
         Arrays.setAll(ids, i -> i + 1);
         final List<MemberEntry> list = Arrays.asList(entries);
         final int index = list.contains(null) ? list.indexOf(null) : list.size();
-        return new CommitToken(node(1), 0, ring(1, 9), index, nodes(ids), list, Capabilities.NONE);
+        return new CommitToken(node(1), 0, ring(1, 9), index, nodes(ids), list, Level.CURRENT);
     }
 }

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.health.core.Absence;
 import io.totemic.membership.health.core.Exclusions;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PeerStatus;
@@ -32,7 +33,8 @@ class ConnectivityTest {
     private static final RingId OUR_RING = ring(1, 8);
 
     private final Exclusions exclusions = new Exclusions(node(1));
-    private final Connectivity connectivity = new Connectivity(FsmDriver.settings(node(1), 0), exclusions);
+    private final Connectivity connectivity =
+            new Connectivity(FsmDriver.settings(node(1), 0), exclusions, new PeerLevels(Level.CURRENT));
     private long nowNs = 1_000_000_000L;
 
     @Test

@@ -14,11 +14,12 @@ import static io.totemic.membership.core.FsmDriver.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.GatherReason;
 import io.totemic.protocol.InvariantViolation;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
@@ -44,7 +45,7 @@ class ConsensusPaperTest {
                         new MembershipEffect.StateEntered(
                                 StateName.GATHER, GatherReason.INTERFACE_CHANGE, ring(1, 8), none(), none(), none()),
                         new MembershipEffect.SendJoin(
-                                new Join(node(1), nodes(1), none(), 8, false, Capabilities.NONE, 0)),
+                                new Join(node(1), nodes(1), none(), 8, false, Level.CURRENT, 0, Release.UNKNOWN)),
                         new MembershipEffect.PersistRingSeq(12 + RingSeqReservation.AHEAD));
         assertThatThrownBy(() -> driver.start(7)).isInstanceOf(InvariantViolation.class);
     }
@@ -112,7 +113,7 @@ class ConsensusPaperTest {
     /** With {@code totemic.silence}, so does the JOIN that ends the ring. */
     @Test
     void shouldCommitWithTheJoinOfAMemberThatHasFoundAnotherSilentFirst() {
-        final FsmDriver driver = new FsmDriver(1, Capabilities.OWN).inOperational(nodes(1, 2, 3));
+        final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
         driver.fsm.onSilenceInForce(true);
 
         final List<MembershipEffect> effects = driver.join(3, nodes(1, 2, 3), nodes(2));
@@ -163,7 +164,7 @@ class ConsensusPaperTest {
         final List<MembershipEffect> effects = driver.after(CONSENSUS_NS);
 
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false, Capabilities.NONE, 0));
+                .isEqualTo(new Join(node(1), nodes(1, 2, 3), nodes(3), 1, false, Level.CURRENT, 0, Release.UNKNOWN));
         driver.join(2, nodes(1, 2, 3), nodes(3));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.COMMIT);
     }
@@ -190,7 +191,7 @@ class ConsensusPaperTest {
         final List<MembershipEffect> effects = driver.after(TOKEN_NS);
 
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false, Capabilities.NONE, 0));
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(1), 1, false, Level.CURRENT, 0, Release.UNKNOWN));
     }
 
     /** A node that excludes this one is excluded in return, and the rest of its failed list is ignored. */
@@ -199,7 +200,9 @@ class ConsensusPaperTest {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
         driver.tokenLost(driver.fsm.ringId());
 
-        final List<MembershipEffect> effects = driver.join(2, nodes(1, 2, 3), nodes(1, 3));
+        // The answer is held back, so that the other members hear the accusation first.
+        driver.join(2, nodes(1, 2, 3), nodes(1, 3));
+        final List<MembershipEffect> effects = driver.after(2 * FsmDriver.JOIN_NS);
 
         assertThat(sentJoin(effects).failedList()).isEqualTo(nodes(2));
     }
@@ -220,7 +223,7 @@ class ConsensusPaperTest {
     void shouldIgnoreAStrangersFailedList() {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
 
-        final List<MembershipEffect> effects = driver.join(4, nodes(4, 5), nodes(3));
+        final List<MembershipEffect> effects = driver.insisting(() -> driver.join(4, nodes(4, 5), nodes(3)));
 
         assertThat(sentJoin(effects))
                 .isEqualTo(new Join(
@@ -229,8 +232,9 @@ class ConsensusPaperTest {
                         none(),
                         driver.fsm.ringId().seq(),
                         false,
-                        Capabilities.NONE,
-                        0));
+                        Level.CURRENT,
+                        0,
+                        Release.UNKNOWN));
     }
 
     /**
@@ -240,7 +244,7 @@ class ConsensusPaperTest {
     @Test
     void shouldNotAnswerAStrangersJoinThatAddsNothing() {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
-        driver.join(4, nodes(1, 2, 3, 4), none());
+        driver.insisting(() -> driver.join(4, nodes(1, 2, 3, 4), none()));
 
         final List<MembershipEffect> effects = driver.join(4, nodes(1, 2, 3, 4), nodes(2));
 
@@ -252,7 +256,7 @@ class ConsensusPaperTest {
     @Test
     void shouldExcludeAStrangerThatLeaves() {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
-        driver.join(4, nodes(1, 2, 3, 4), none());
+        driver.insisting(() -> driver.join(4, nodes(1, 2, 3, 4), none()));
 
         final List<MembershipEffect> effects = driver.leaveOf(4, nodes(1, 2, 3), nodes(4));
 
@@ -298,7 +302,8 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.join(2, nodes(1, 2, 9), nodes(9));
 
-        assertThat(sentJoin(effects)).isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false, Capabilities.NONE, 0));
+        assertThat(sentJoin(effects))
+                .isEqualTo(new Join(node(1), nodes(1, 2), none(), 1, false, Level.CURRENT, 0, Release.UNKNOWN));
         driver.join(2, nodes(1, 2), none());
         assertThat(driver.fsm.ringId()).isEqualTo(ring(1, 5));
     }
@@ -309,9 +314,9 @@ class ConsensusPaperTest {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
         final long seq = driver.fsm.ringId().seq();
 
-        assertThat(driver.foreignMessage(2, ring(2, seq - 1))).isEmpty();
-        assertThat(driver.mergeDetect(2, ring(2, seq - 1))).isEmpty();
-        assertThat(driver.foreignMessage(2, ring(2, seq + 1))).isNotEmpty();
+        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq - 1)))).isEmpty();
+        assertThat(driver.insisting(() -> driver.mergeDetect(2, ring(2, seq - 1)))).isEmpty();
+        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq + 1)))).isNotEmpty();
     }
 
     /** The last frames of a node that has left may be delayed, and must not break the ring of the others. */
@@ -343,7 +348,7 @@ class ConsensusPaperTest {
 
         final List<MembershipEffect> effects = driver.failedToReceive(driver.fsm.ringId());
         assertThat(sentJoin(effects))
-                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false, Capabilities.NONE, 0));
+                .isEqualTo(new Join(node(2), nodes(1, 2, 3), nodes(2), seq, false, Level.CURRENT, 0, Release.UNKNOWN));
         assertThat(driver.join(2, nodes(1, 2, 3), nodes(2))).isEmpty();
         assertThat(driver.join(1, nodes(1, 2, 3), nodes(2))).isEmpty();
         final List<MembershipEffect> agreed = driver.join(3, nodes(1, 2, 3), nodes(2));
@@ -448,8 +453,9 @@ class ConsensusPaperTest {
                                 nodes(1),
                                 driver.fsm.ringId().seq(),
                                 true,
-                                Capabilities.NONE,
-                                0)));
+                                Level.CURRENT,
+                                0,
+                                Release.UNKNOWN)));
         assertThat(driver.leave()).isEmpty();
         assertThat(driver.fsm.nextDeadlineNs()).isEqualTo(Deadlines.NONE);
     }
@@ -478,7 +484,8 @@ class ConsensusPaperTest {
     @Test
     void shouldRefuseSettingsWithoutOurselves() {
         final NodeSet others = nodes(2, 3);
-        assertThatThrownBy(() -> new MembershipSettings(node(1), others, 1, 1, 1, 0, 1, 1, Capabilities.OWN, true))
+        assertThatThrownBy(() ->
+                        new MembershipSettings(node(1), others, 1, 1, 1, 0, 1, 1, Level.CURRENT, true, Release.UNKNOWN))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("node 1 is not in the nodelist 2 3");
     }

@@ -7,7 +7,6 @@ package io.totemic.membership.core;
 import static io.totemic.membership.core.FsmDriver.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeSet;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +37,7 @@ final class FalseAccusationTest {
     /** The others may still take the restarted node for a member, and would give up its healthy accuser. */
     @Test
     void shouldLetTheOthersHearAnAccusationBeforeARestartedNodeAnswersIt() {
-        final FsmDriver restarted = new FsmDriver(2, Capabilities.OWN);
+        final FsmDriver restarted = new FsmDriver(2);
         restarted.start(0);
 
         assertThat(restarted.join(5, FsmDriver.CONFIGURED, nodes(2)))

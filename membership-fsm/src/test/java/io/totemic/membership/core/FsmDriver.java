@@ -4,10 +4,13 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capabilities;
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.function.Supplier;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
@@ -55,25 +58,24 @@ final class FsmDriver {
         fsm = new MembershipFsm(settings(this.self, sendJoinNs), bound -> bound / 2);
     }
 
-    FsmDriver(final int self, final Capabilities capabilities) {
+    FsmDriver(final int self, final Level level) {
         this.self = node(self);
-        fsm = new MembershipFsm(settings(this.self, 0).with(capabilities), bound -> bound / 2);
+        fsm = new MembershipFsm(settings(this.self, 0).with(level), bound -> bound / 2);
     }
 
-    /** Settings of a node without capabilities, which sends only what the paper specifies. */
     static MembershipSettings settings(final NodeId self, final long sendJoinNs) {
         return new MembershipSettings(
-                        self,
-                        CONFIGURED,
-                        TOKEN_NS,
-                        RETRANSMIT_NS,
-                        JOIN_NS,
-                        sendJoinNs,
-                        CONSENSUS_NS,
-                        MERGE_NS,
-                        Capabilities.OWN,
-                        true)
-                .with(Capabilities.NONE);
+                self,
+                CONFIGURED,
+                TOKEN_NS,
+                RETRANSMIT_NS,
+                JOIN_NS,
+                sendJoinNs,
+                CONSENSUS_NS,
+                MERGE_NS,
+                Level.CURRENT,
+                true,
+                Release.UNKNOWN);
     }
 
     static NodeId node(final int id) {
@@ -109,13 +111,15 @@ final class FsmDriver {
     }
 
     List<MembershipEffect> join(final int from, final NodeSet proc, final NodeSet failed, final long ringSeq) {
-        return effectsOf(effects ->
-                fsm.onJoin(new Join(node(from), proc, failed, ringSeq, false, Capabilities.NONE, 0), nowNs, effects));
+        return effectsOf(effects -> fsm.onJoin(
+                new Join(node(from), proc, failed, ringSeq, false, Level.CURRENT, 0, Release.UNKNOWN), nowNs, effects));
     }
 
     List<MembershipEffect> leaveOf(final int from, final NodeSet proc, final NodeSet failed) {
         return effectsOf(effects -> fsm.onJoin(
-                new Join(node(from), proc, failed, fsm.ringId().seq(), true, Capabilities.NONE, 0), nowNs, effects));
+                new Join(node(from), proc, failed, fsm.ringId().seq(), true, Level.CURRENT, 0, Release.UNKNOWN),
+                nowNs,
+                effects));
     }
 
     List<MembershipEffect> foreignMessage(final int from, final RingId ring) {
@@ -165,6 +169,20 @@ final class FsmDriver {
 
     List<MembershipEffect> leave() {
         return effectsOf(fsm::leave);
+    }
+
+    /**
+     * Repeats the call of a node that the other members do not report hearing. The ring goes on at first; returns the
+     * effects of the call that ends its patience.
+     */
+    List<MembershipEffect> insisting(final Supplier<List<MembershipEffect>> call) {
+        List<MembershipEffect> effects = call.get();
+        assertThat(effects).as("the first call is put off").isEmpty();
+        for (int calls = 0; effects.isEmpty() && calls < 20; calls++) {
+            after(MERGE_NS / 2);
+            effects = call.get();
+        }
+        return effects;
     }
 
     /** Handles the due deadlines, as the actor does. */

@@ -4,16 +4,21 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capabilities;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.LinkFault;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
+import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.OlderJoin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,14 +56,14 @@ final class FsmExchange {
      * random order.
      */
     FsmExchange(final NodeSet configured, final Random order) {
-        this(configured, order, node -> Capabilities.OWN);
+        this(configured, order, node -> Level.CURRENT);
     }
 
-    /** The same for nodes with different capabilities. */
-    FsmExchange(final NodeSet configured, final Random order, final Function<NodeId, Capabilities> capabilitiesOf) {
+    /** The same for nodes with different levels. */
+    FsmExchange(final NodeSet configured, final Random order, final Function<NodeId, Level> levelOf) {
         this.order = order;
         for (final NodeId node : configured) {
-            nodes.put(node, new Node(node, configured, capabilitiesOf.apply(node)));
+            nodes.put(node, new Node(node, configured, levelOf.apply(node)));
             partition.put(node, 0);
         }
     }
@@ -106,6 +111,38 @@ final class FsmExchange {
     /** The nodelist is changed on these nodes, which have agreed on that. */
     void change(final NodeSet on, final NodeSet configured, final long edition) {
         on.forEach(node -> nodes.get(node).change(configured, edition));
+    }
+
+    /**
+     * Starts a new process of this node, after the LEAVE of the last one if that ran. A process that is too old follows
+     * the rules of the oldest level, and only nodes of that level accept it.
+     */
+    void restart(final NodeId node, final Level level, final boolean isTooOld) {
+        final Node before = nodes.get(node);
+        leave(node);
+        runFor(0);
+        final Node next = new Node(node, before.settings.configured(), level);
+        next.isTooOld = isTooOld;
+        nodes.put(node, next);
+        nodes.values().forEach(other -> other.fsm.onRefusalEnded(node));
+        next.call(out -> next.fsm.start(
+                before.fsm.ringId() == null ? 0 : before.fsm.ringId().seq() + 100, nowNs, out));
+    }
+
+    /** Lets this time pass, and delivers all frames. */
+    void runFor(final long ns) {
+        final long endNs = nowNs + ns;
+        do {
+            while (!queue.isEmpty()) {
+                assertThat(++steps).isLessThan(STEPS_MAX);
+                deliverNext();
+            }
+        } while (ns > 0 && passTime(endNs));
+    }
+
+    /** The members of each ring that this process has installed. */
+    List<NodeSet> ringsOf(final NodeId node) {
+        return List.copyOf(nodes.get(node).rings);
     }
 
     void leave(final NodeId node) {
@@ -184,10 +221,12 @@ final class FsmExchange {
         private MembershipSettings settings;
         private long tokenLossNs = NEVER;
         private final SortedSet<LinkFault> faults = new TreeSet<>();
+        private final List<NodeSet> rings = new ArrayList<>();
+        private boolean isTooOld;
         private RecoveryPlan installed;
         private MembershipEffect.StateEntered lastEntered;
 
-        Node(final NodeId self, final NodeSet configured, final Capabilities capabilities) {
+        Node(final NodeId self, final NodeSet configured, final Level level) {
             this.self = self;
             settings = new MembershipSettings(
                     self,
@@ -198,8 +237,9 @@ final class FsmExchange {
                     0,
                     CONSENSUS_NS,
                     FsmDriver.MERGE_NS,
-                    capabilities,
-                    true);
+                    level,
+                    true,
+                    Release.UNKNOWN);
             fsm = new MembershipFsm(settings, bound -> bound / 2);
         }
 
@@ -248,12 +288,36 @@ final class FsmExchange {
         }
 
         private void post(final Node to, final Input input) {
-            queue.add(new Delivery(self, to.self, () -> to.call(input)));
+            queue.add(new Delivery(self, to.self, () -> {
+                if (!to.fsm.levels().refused().containsKey(self)) {
+                    to.call(input);
+                }
+            }));
+        }
+
+        private boolean refuses(final NodeId other) {
+            return settings.level() == Level.CURRENT && nodes.get(other).isTooOld;
+        }
+
+        private void post(final Node to, final Join join) {
+            if (to.refuses(self)) {
+                final NodeSet candidates =
+                        join.isLeave() ? NodeSet.EMPTY : join.procList().minus(join.failedList());
+                final OlderJoin older = new OlderJoin(self, candidates, join.ringSeq(), 0, "0.4", Release.UNKNOWN);
+                queue.add(new Delivery(self, to.self, () -> to.call(out -> to.fsm.onOlderJoin(older, nowNs, out))));
+            } else {
+                post(to, out -> to.fsm.onJoin(join, nowNs, out));
+            }
+        }
+
+        @Override
+        public void sendRefusal(final MembershipEffect.SendRefusal effect) {
+            post(nodes.get(effect.target()), effect.join());
         }
 
         @Override
         public void sendJoin(final MembershipEffect.SendJoin effect) {
-            broadcast(to -> out -> to.fsm.onJoin(effect.join(), nowNs, out));
+            nodes.values().forEach(to -> post(to, effect.join()));
         }
 
         @Override
@@ -343,6 +407,7 @@ final class FsmExchange {
         @Override
         public void install(final MembershipEffect.Install effect) {
             installed = effect.plan();
+            rings.add(installed.members());
             tokenLossNs = NEVER;
         }
 

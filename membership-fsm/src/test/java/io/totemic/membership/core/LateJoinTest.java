@@ -10,9 +10,10 @@ import static io.totemic.membership.core.FsmDriver.none;
 import static io.totemic.membership.core.FsmExchange.CONSENSUS_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.message.Join;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ final class LateJoinTest {
 
     @BeforeEach
     void loseTheToken() {
-        final FsmExchange exchange = new FsmExchange(ALL, null, node -> Capabilities.OWN);
+        final FsmExchange exchange = new FsmExchange(ALL, null);
         exchange.startAll();
         assertThat(exchange.settles(SETTLED_NS, ALL)).isTrue();
         fsm = exchange.fsm(node(3));
@@ -52,7 +53,7 @@ final class LateJoinTest {
     }
 
     private void joinAfter(final long ns) {
-        final Join join = new Join(node(1), ALL, none(), fsm.ringId().seq(), false, Capabilities.OWN, 0);
+        final Join join = new Join(node(1), ALL, none(), fsm.ringId().seq(), false, Level.CURRENT, 0, Release.UNKNOWN);
         fsm.onJoin(join, LOST_NS + ns, new Effects<>());
     }
 

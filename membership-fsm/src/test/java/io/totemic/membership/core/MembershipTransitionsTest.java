@@ -39,7 +39,8 @@ class MembershipTransitionsTest {
 
     /**
      * Codes: - dropped; Gn enter GATHER for reason n; C enter COMMIT; R enter RECOVERY; O enter OPERATIONAL; J send
-     * JOIN; T send the commit token; S start the ORF token.
+     * JOIN; T send the commit token; S start the ORF token. Hn is Gn with the JOIN held back. Wn is Gn once the input
+     * has been repeated for a while, because the other members do not report that they hear its sender.
      */
     private static final String TABLE = """
                                       OPERATIONAL  GATHER              COMMIT                       RECOVERY
@@ -48,18 +49,18 @@ class MembershipTransitionsTest {
             JOIN_COVERED              G12  G12     -    -      -       G13     G13     G13  G13     G14  G14
             JOIN_NEW                  G11  G11     G11  G11    G11     G13     G13     G13  G13     G14  G14
             JOIN_STALE                -    -       G11  G11    G11     G13     G13     G13  G13     -    -
-            JOIN_EXCLUDING_US         -    -       G11  G11    G11     G13     G13     G13  G13     G14  G14
-            JOIN_OF_STRANGER          G11  G11     G11  G11    G11     -       -       -    -       -    -
+            JOIN_EXCLUDING_US         -    -       H11  H11    H11     H13     H13     H13  H13     H14  H14
+            JOIN_OF_STRANGER          W11  W11     G11  G11    G11     -       -       -    -       -    -
             JOIN_OUTSIDE_NODELIST     -    -       -    -      -       -       -       -    -       -    -
             JOIN_OF_OURS_LATE         -    -       -    -      -       -       -       -    -       -    -
             LEAVE                     G11  G11     G11  G11    G11     G13     G13     G13  G13     G14  G14
             LEAVE_OF_OURS             -    -       -    -      -       -       -       -    -       -    -
-            FOREIGN_OF_STRANGER       G7   G7      G8   G8     G8      -       -       -    -       -    -
-            FOREIGN_OF_CANDIDATE      G7   G7      -    -      -       -       -       -    -       -    -
+            FOREIGN_OF_STRANGER       W7   W7      G8   G8     G8      -       -       -    -       -    -
+            FOREIGN_OF_CANDIDATE      W7   W7      -    -      -       -       -       -    -       -    -
             FOREIGN_OUTSIDE_NODELIST  -    -       -    -      -       -       -       -    -       -    -
             FOREIGN_OF_OUR_RING       -    -       -    -      -       -       -       -    -       -    -
-            MERGE_DETECT_OF_STRANGER  G9   G9      G10  G10    G10     -       -       -    -       -    -
-            MERGE_DETECT_OF_CANDIDATE G9   G9      -    -      -       -       -       -    -       -    -
+            MERGE_DETECT_OF_STRANGER  W9   W9      G10  G10    G10     -       -       -    -       -    -
+            MERGE_DETECT_OF_CANDIDATE W9   W9      -    -      -       -       -       -    -       -    -
             MERGE_DETECT_OUTSIDE      -    -       -    -      -       -       -       -    -       -    -
             MERGE_DETECT_OF_OUR_RING  -    -       -    -      -       -       -       -    -       -    -
             COMMIT_TOKEN_OUR_TURN     -    -       -    -      C       -       -       -    -       -    -
@@ -197,11 +198,17 @@ class MembershipTransitionsTest {
 
     @ParameterizedTest(name = "{1} in {0}: {2}")
     @MethodSource("cells")
-    void shouldFollowTheTable(final Situation situation, final Input input, final String code) {
+    void shouldFollowTheTable(final Situation situation, final Input input, final String cell) {
+        final String code = cell.replaceFirst("[HW]", "G");
         final FsmDriver driver = situation.reached();
         assertThat(driver.fsm.stateName()).isEqualTo(situation.state);
 
-        final List<MembershipEffect> effects = input.apply.apply(driver);
+        final List<MembershipEffect> effects = new ArrayList<>(
+                cell.startsWith("W") ? driver.insisting(() -> input.apply.apply(driver)) : input.apply.apply(driver));
+        if (cell.startsWith("H")) {
+            assertThat(effects).noneMatch(MembershipEffect.SendJoin.class::isInstance);
+            effects.addAll(driver.after(2 * JOIN_NS));
+        }
 
         assertThat(effects.stream().map(effect -> effect.getClass().getSimpleName()))
                 .containsExactlyElementsOf(effectsOf(code));

@@ -9,11 +9,11 @@ import static io.totemic.membership.core.FsmDriver.nodes;
 import static io.totemic.membership.core.FsmDriver.none;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
-import io.totemic.protocol.Capability;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.Nodelist;
 import java.util.List;
@@ -27,14 +27,14 @@ class NodelistExchangeTest {
     private static final NodeSet FOUR = nodes(1, 2, 3, 4);
     private static final NodeSet THREE = nodes(1, 2, 3);
 
-    private final MembershipSettings settings = FsmDriver.settings(node(1), 0).with(Capabilities.OWN);
+    private final MembershipSettings settings = FsmDriver.settings(node(1), 0);
     private final NodelistExchange exchange = new NodelistExchange(settings);
     private final Effects<MembershipEffect> out = new Effects<>();
     private long nowNs = SECOND_NS;
 
-    private boolean isDropped(final long edition, final Capabilities capabilities) {
+    private boolean isDropped(final long edition) {
         return exchange.isOfOtherEdition(
-                new Join(node(2), nodes(2), none(), 4, false, capabilities, edition), nowNs, out);
+                new Join(node(2), nodes(2), none(), 4, false, Level.CURRENT, edition, Release.UNKNOWN), nowNs, out);
     }
 
     private static Nodelist part(final long edition, final int total, final int... ids) {
@@ -52,31 +52,22 @@ class NodelistExchangeTest {
     void shouldSendTheNodelistToANodeWithAnEarlierOne() {
         exchange.onEdition(ClusterId.NONE, 7);
 
-        assertThat(isDropped(7, Capabilities.OWN)).isFalse();
+        assertThat(isDropped(7)).isFalse();
         assertThat(out.asList()).isEmpty();
-        assertThat(isDropped(6, Capabilities.OWN)).isTrue();
-        assertThat(isDropped(6, Capabilities.OWN)).isTrue();
+        assertThat(isDropped(6)).isTrue();
+        assertThat(isDropped(6)).isTrue();
         assertThat(out.asList())
                 .as("once in the interval of JOINs")
                 .containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 7, false));
 
         nowNs += settings.joinNs();
-        isDropped(6, Capabilities.OWN);
+        isDropped(6);
         assertThat(out.asList()).hasSize(2);
     }
 
     @Test
-    void shouldTakeJoinsOfBuildsThatCannotTakeOverANodelist() {
-        exchange.onEdition(ClusterId.NONE, 7);
-        final Capabilities before = Capabilities.OWN.minus(Capabilities.NONE.plus(Capability.NODELISTS.number()));
-
-        assertThat(isDropped(0, before)).isFalse();
-        assertThat(out.asList()).isEmpty();
-    }
-
-    @Test
     void shouldAskForALaterEditionAndAdoptItWhenItIsComplete() {
-        assertThat(isDropped(3, Capabilities.OWN)).isTrue();
+        assertThat(isDropped(3)).isTrue();
         assertThat(out.asList()).containsExactly(new MembershipEffect.SendNodelist(node(2), ClusterId.NONE, 0, true));
         out.clear();
 

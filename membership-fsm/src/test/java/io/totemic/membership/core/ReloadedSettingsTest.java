@@ -10,9 +10,10 @@ import static io.totemic.membership.core.FsmDriver.none;
 import static io.totemic.membership.core.FsmDriver.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PeerStatus;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.StateName;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,17 +25,17 @@ class ReloadedSettingsTest {
 
     static MembershipSettings settings(final NodeSet configured, final long consensusNs) {
         return new MembershipSettings(
-                        node(1),
-                        configured,
-                        FsmDriver.TOKEN_NS,
-                        FsmDriver.RETRANSMIT_NS,
-                        FsmDriver.JOIN_NS,
-                        0,
-                        consensusNs,
-                        FsmDriver.MERGE_NS,
-                        Capabilities.OWN,
-                        true)
-                .with(Capabilities.NONE);
+                node(1),
+                configured,
+                FsmDriver.TOKEN_NS,
+                FsmDriver.RETRANSMIT_NS,
+                FsmDriver.JOIN_NS,
+                0,
+                consensusNs,
+                FsmDriver.MERGE_NS,
+                Level.CURRENT,
+                true,
+                Release.UNKNOWN);
     }
 
     private List<MembershipEffect> reload(final NodeSet configured) {

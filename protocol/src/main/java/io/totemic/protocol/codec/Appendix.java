@@ -4,22 +4,20 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.Release;
 import java.nio.ByteOrder;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * An optional trailer of frames that are sent before the capabilities of the receiver are known: its length u16, then
- * that many bytes. Each build reads the fields that it knows and skips the rest, so later builds can add fields.
+ * An optional trailer of frames that are sent before the level of the receiver is known: its length u16, then that many
+ * bytes. Each build reads the fields that it knows and skips the rest, so later builds can add fields.
  *
- * <p>This build writes capabilities 32 and above, a u32, and a u64: in JOINs the edition of the nodelist, in nodelists
- * the identity of the cluster. A JOIN ends with the {@link Release} of its sender, a u64.
- *
- * <p>Fields at the end are omitted if they are 0, and so is the trailer if all are. Lower
- * capabilities are written into a field of Corosync's header that is never read. So builds without this trailer accept
- * the frame as long as there are no later capabilities and the nodelist was never changed.
+ * <p>This build writes the high half of the {@link LevelBits}, a u32, and a u64: in JOINs the edition of the nodelist,
+ * in nodelists the identity of the cluster. A JOIN ends with the {@link Release} of its sender, a u64. Fields at the
+ * end are omitted if they are 0, and so is the trailer if all are. The low half of the bits is in the header.
  */
 final class Appendix {
 
@@ -27,10 +25,10 @@ final class Appendix {
     static final int MAX_BYTES = 256;
 
     private static final int LENGTH_BYTES = Short.BYTES;
-    private static final int HIGH_CAPABILITIES_BYTES = Integer.BYTES;
+    private static final int HIGH_BITS_BYTES = Integer.BYTES;
     private static final int NODELIST_BYTES = Long.BYTES;
     private static final int RELEASE_BYTES = Long.BYTES;
-    private static final int RELEASE_OFFSET = LENGTH_BYTES + HIGH_CAPABILITIES_BYTES + NODELIST_BYTES;
+    private static final int RELEASE_OFFSET = LENGTH_BYTES + HIGH_BITS_BYTES + NODELIST_BYTES;
 
     private Appendix() {}
 
@@ -43,45 +41,44 @@ final class Appendix {
     }
 
     /**
-     * Writes the capabilities of a frame, and the edition of the nodelist unless that is 0.
+     * Writes the level of a frame, and the edition of the nodelist unless that is 0.
      *
      * @param frame offset of the frame
      * @param at offset of the end of its fields
      * @return offset of the end of the frame
      */
     static int put(
-            final Capabilities capabilities,
+            final long levelBits,
             final long nodelist,
             final MutableDirectBuffer buffer,
             final int frame,
             final int at) {
-        return put(capabilities, nodelist, Release.UNKNOWN, buffer, frame, at);
+        return put(levelBits, nodelist, Release.UNKNOWN, buffer, frame, at);
     }
 
     /** The same, followed by the release if that is known. */
     static int put(
-            final Capabilities capabilities,
+            final long levelBits,
             final long nodelist,
             final Release release,
             final MutableDirectBuffer buffer,
             final int frame,
             final int at) {
-        buffer.putInt(frame + FrameLayout.CAPABILITIES_OFFSET, (int) capabilities.bits(), ByteOrder.LITTLE_ENDIAN);
-        final int high = (int) (capabilities.bits() >>> Integer.SIZE);
+        buffer.putInt(frame + FrameLayout.LEVEL_OFFSET, (int) levelBits, ByteOrder.LITTLE_ENDIAN);
+        final int high = (int) (levelBits >>> Integer.SIZE);
         final boolean hasRelease = !release.equals(Release.UNKNOWN);
         final boolean hasNodelist = hasRelease || nodelist != 0;
         if (high == 0 && !hasNodelist) {
             return at;
         }
-        final int bytes =
-                HIGH_CAPABILITIES_BYTES + (hasNodelist ? NODELIST_BYTES : 0) + (hasRelease ? RELEASE_BYTES : 0);
+        final int bytes = HIGH_BITS_BYTES + (hasNodelist ? NODELIST_BYTES : 0) + (hasRelease ? RELEASE_BYTES : 0);
         buffer.putShort(at, (short) bytes, ByteOrder.LITTLE_ENDIAN);
         buffer.putInt(at + LENGTH_BYTES, high, ByteOrder.LITTLE_ENDIAN);
         if (hasRelease) {
             buffer.putLong(at + RELEASE_OFFSET, release.bits(), ByteOrder.LITTLE_ENDIAN);
         }
         if (hasNodelist) {
-            buffer.putLong(at + LENGTH_BYTES + HIGH_CAPABILITIES_BYTES, nodelist, ByteOrder.LITTLE_ENDIAN);
+            buffer.putLong(at + LENGTH_BYTES + HIGH_BITS_BYTES, nodelist, ByteOrder.LITTLE_ENDIAN);
         }
         return at + LENGTH_BYTES + bytes;
     }
@@ -99,7 +96,7 @@ final class Appendix {
 
     /** Reads the edition of the nodelist from a validated JOIN; the parameters are those of {@link #isSane}. */
     static long nodelist(final DirectBuffer buffer, final int at, final int available, final ByteOrder order) {
-        final int before = LENGTH_BYTES + HIGH_CAPABILITIES_BYTES;
+        final int before = LENGTH_BYTES + HIGH_BITS_BYTES;
         return available < before + NODELIST_BYTES ? 0 : buffer.getLong(at + before, order);
     }
 
@@ -110,12 +107,18 @@ final class Appendix {
                 : new Release(buffer.getLong(at + RELEASE_OFFSET, order));
     }
 
-    /** Reads the capabilities of a validated frame. Its fields end at {@code at}; {@code available} bytes follow. */
-    static Capabilities capabilities(
-            final DirectBuffer buffer, final int frame, final int at, final int available, final ByteOrder order) {
-        final long low = buffer.getInt(frame + FrameLayout.CAPABILITIES_OFFSET, order) & 0xFFFF_FFFFL;
+    /** The level of a validated frame, whose fields take {@code end} of its {@code length} bytes; empty if too old. */
+    static Optional<Level> level(
+            final DirectBuffer buffer, final int frame, final int end, final int length, final ByteOrder order) {
+        return LevelBits.levelOf(levelBits(buffer, frame, end, length, order));
+    }
+
+    /** The bits from which {@link #level} comes. */
+    static long levelBits(
+            final DirectBuffer buffer, final int frame, final int end, final int length, final ByteOrder order) {
+        final long low = buffer.getInt(frame + FrameLayout.LEVEL_OFFSET, order) & 0xFFFF_FFFFL;
         final long high =
-                available < LENGTH_BYTES + HIGH_CAPABILITIES_BYTES ? 0 : buffer.getInt(at + LENGTH_BYTES, order);
-        return new Capabilities(high << Integer.SIZE | low);
+                length - end < LENGTH_BYTES + HIGH_BITS_BYTES ? 0 : buffer.getInt(frame + end + LENGTH_BYTES, order);
+        return high << Integer.SIZE | low;
     }
 }

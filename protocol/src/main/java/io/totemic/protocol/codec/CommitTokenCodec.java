@@ -48,7 +48,7 @@ final class CommitTokenCodec {
             }
             at += COMMIT_ENTRY_LENGTH;
         }
-        return Appendix.put(token.capabilities(), 0, buffer, offset, at) - offset;
+        return Appendix.put(LevelBits.of(token.level()), 0, buffer, offset, at) - offset;
     }
 
     static FrameFault check(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
@@ -79,7 +79,7 @@ final class CommitTokenCodec {
                 return FrameFault.RANGE;
             }
         }
-        return null;
+        return Appendix.level(buffer, offset, end, length, order).isPresent() ? null : FrameFault.OLDER_NODE;
     }
 
     static CommitToken decode(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
@@ -104,7 +104,7 @@ final class CommitTokenCodec {
                 buffer.getInt(offset + COMMIT_MEMBER_INDEX_OFFSET, order),
                 members,
                 entries,
-                Appendix.capabilities(buffer, offset, offset + endOf(count), length - endOf(count), order));
+                Appendix.level(buffer, offset, endOf(count), length, order).orElseThrow());
     }
 
     /** End of the entries of {@code count} members, relative to the start of the frame. */

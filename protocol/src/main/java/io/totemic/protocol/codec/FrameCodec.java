@@ -11,6 +11,7 @@ import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.OlderJoin;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
@@ -20,6 +21,7 @@ import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.Trial;
 import java.nio.ByteOrder;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -99,5 +101,12 @@ public final class FrameCodec {
             case FrameLayout.TYPE_PIECE -> PieceCodec.decode(buffer, offset, length, order, known);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
+    }
+
+    /** Decodes a frame in which the check has found {@link FrameFault#OLDER_NODE}; empty unless it is a JOIN. */
+    public static Optional<OlderJoin> decodeOlder(final DirectBuffer buffer, final int offset, final int length) {
+        return buffer.getByte(offset + FrameLayout.TYPE_OFFSET) == FrameLayout.TYPE_JOIN
+                ? Optional.of(JoinCodec.decodeOlder(buffer, offset, length, FrameLayout.orderOf(buffer, offset)))
+                : Optional.empty();
     }
 }

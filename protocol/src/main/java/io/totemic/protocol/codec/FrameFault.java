@@ -38,5 +38,7 @@ public enum FrameFault {
      * Authentic, but the frame names a sender other than its transmitter, and its type may not be retransmitted by
      * other nodes.
      */
-    SENDER
+    SENDER,
+    /** The frame comes from a node that is too old for a ring with this one, or would form a ring with such a node. */
+    OLDER_NODE
 }

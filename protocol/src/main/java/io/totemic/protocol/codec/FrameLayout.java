@@ -47,8 +47,8 @@ public final class FrameLayout {
     public static final int NODE_ID_OFFSET = 5;
     public static final int TARGET_NODE_ID_OFFSET = 9;
 
-    /** In JOINs and commit tokens: capabilities 0 to 31. Corosync writes a target node id here and never reads it. */
-    public static final int CAPABILITIES_OFFSET = TARGET_NODE_ID_OFFSET;
+    /** In JOINs and commit tokens: the low half of the {@link LevelBits}. Corosync never reads this field. */
+    public static final int LEVEL_OFFSET = TARGET_NODE_ID_OFFSET;
 
     public static final int HEADER_LENGTH = 13;
 

@@ -6,9 +6,11 @@ package io.totemic.protocol.codec;
 
 import static io.totemic.protocol.codec.FrameLayout.*;
 
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Join;
+import io.totemic.protocol.message.OlderJoin;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ final class JoinCodec {
             buffer.putInt(at, join.sender().value(), ByteOrder.LITTLE_ENDIAN);
             at += 4;
         }
-        return Appendix.put(join.capabilities(), join.nodelist(), join.release(), buffer, offset, at) - offset;
+        return Appendix.put(LevelBits.of(join.level()), join.nodelist(), join.release(), buffer, offset, at) - offset;
     }
 
     static FrameFault check(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
@@ -50,7 +52,7 @@ final class JoinCodec {
         if (proc < 0 || proc > PROCESSOR_COUNT_MAX || failed < 0 || failed > PROCESSOR_COUNT_MAX) {
             return FrameFault.RANGE;
         }
-        final int end = JOIN_LISTS_OFFSET + 4 * (proc + failed);
+        final int end = endOf(buffer, offset, order);
         if (length < end || !Appendix.isSane(buffer, offset + end, length - end, order)) {
             return FrameFault.LENGTH;
         }
@@ -59,7 +61,11 @@ final class JoinCodec {
         if (sender == 0 || (isLeave && (failed == 0 || buffer.getInt(offset + end - 4, order) != sender))) {
             return FrameFault.RANGE;
         }
-        return checkNodes(buffer, offset + JOIN_LISTS_OFFSET, offset + end);
+        final FrameFault fault = checkNodes(buffer, offset + JOIN_LISTS_OFFSET, offset + end);
+        return fault != null
+                        || Appendix.level(buffer, offset, end, length, order).isPresent()
+                ? fault
+                : FrameFault.OLDER_NODE;
     }
 
     /** Refuses the id 0 among the node ids between these offsets. */
@@ -72,17 +78,48 @@ final class JoinCodec {
         return null;
     }
 
+    static OlderJoin decodeOlder(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
+        final Join join = decode(buffer, offset, length, order, Level.OLDEST);
+        final int end = endOf(buffer, offset, order);
+        return new OlderJoin(
+                join.sender(),
+                join.isLeave() ? NodeSet.EMPTY : join.procList().minus(join.failedList()),
+                join.ringSeq(),
+                join.nodelist(),
+                LevelBits.olderReleaseOf(Appendix.levelBits(buffer, offset, end, length, order)),
+                join.release());
+    }
+
     static Join decode(final DirectBuffer buffer, final int offset, final int length, final ByteOrder order) {
+        return decode(
+                buffer,
+                offset,
+                length,
+                order,
+                Appendix.level(buffer, offset, endOf(buffer, offset, order), length, order)
+                        .orElseThrow());
+    }
+
+    /** End of the two lists, relative to the start of the frame. */
+    private static int endOf(final DirectBuffer buffer, final int offset, final ByteOrder order) {
+        return JOIN_LISTS_OFFSET
+                + 4
+                        * (buffer.getInt(offset + JOIN_PROC_COUNT_OFFSET, order)
+                                + buffer.getInt(offset + JOIN_FAILED_COUNT_OFFSET, order));
+    }
+
+    private static Join decode(
+            final DirectBuffer buffer, final int offset, final int length, final ByteOrder order, final Level level) {
         final int proc = buffer.getInt(offset + JOIN_PROC_COUNT_OFFSET, order);
         final int failed = buffer.getInt(offset + JOIN_FAILED_COUNT_OFFSET, order);
-        final int end = JOIN_LISTS_OFFSET + 4 * (proc + failed);
+        final int end = endOf(buffer, offset, order);
         return new Join(
                 new NodeId(buffer.getInt(offset + JOIN_SYSTEM_FROM_OFFSET, order)),
                 getNodes(buffer, offset + JOIN_LISTS_OFFSET, proc, order),
                 getNodes(buffer, offset + JOIN_LISTS_OFFSET + 4 * proc, failed, order),
                 buffer.getLong(offset + JOIN_RING_SEQ_OFFSET, order),
                 buffer.getInt(offset + NODE_ID_OFFSET, order) == 0,
-                Appendix.capabilities(buffer, offset, offset + end, length - end, order),
+                level,
                 Appendix.nodelist(buffer, offset + end, length - end, order),
                 Appendix.release(buffer, offset + end, length - end, order));
     }

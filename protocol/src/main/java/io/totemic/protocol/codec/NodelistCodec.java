@@ -10,7 +10,6 @@ import static io.totemic.protocol.codec.FrameLayout.PROCESSOR_COUNT_MAX;
 import static io.totemic.protocol.codec.FrameLayout.TYPE_NODELIST;
 import static io.totemic.protocol.codec.FrameLayout.putHeader;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.Nodelist;
@@ -47,7 +46,7 @@ final class NodelistCodec {
             at = putText(entry.address(), buffer, at + Integer.BYTES);
             at = putText(entry.name(), buffer, at);
         }
-        return Appendix.put(Capabilities.NONE, message.cluster().bits(), buffer, offset, at) - offset;
+        return Appendix.put(0, message.cluster().bits(), buffer, offset, at) - offset;
     }
 
     private static int putText(final String text, final MutableDirectBuffer buffer, final int at) {

@@ -4,7 +4,7 @@
  */
 package io.totemic.protocol.message;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -22,7 +22,7 @@ import java.util.List;
  * @param memberIndex number of filled entries, 0..members.size()
  * @param members the members, in ascending order
  * @param entries one entry for each member; null if not filled yet
- * @param capabilities capabilities supported by all members that have filled their entries
+ * @param level the level of the oldest member that has filled its entry
  */
 public record CommitToken(
         NodeId sender,
@@ -31,7 +31,7 @@ public record CommitToken(
         int memberIndex,
         NodeSet members,
         List<MemberEntry> entries,
-        Capabilities capabilities)
+        Level level)
         implements TotemMessage {
 
     public CommitToken {
@@ -48,7 +48,7 @@ public record CommitToken(
      */
     public record MemberEntry(RingId oldRingId, int aru, int highDelivered, boolean isAllReceived) {}
 
-    /** Creates a token without filled entries and with all capabilities. */
+    /** Creates a token without filled entries and with the level of this build. */
     public static CommitToken create(final NodeId representative, final long ringSeq, final NodeSet members) {
         return new CommitToken(
                 representative,
@@ -57,7 +57,7 @@ public record CommitToken(
                 0,
                 members,
                 Collections.nCopies(members.size(), null),
-                Capabilities.ALL);
+                Level.CURRENT);
     }
 
     /** Whether the first rotation is complete. */
@@ -67,16 +67,16 @@ public record CommitToken(
 
     /** This token as forwarded by {@code node}. */
     public CommitToken forwardedBy(final NodeId node) {
-        return new CommitToken(node, tokenSeq + 1, ringId, memberIndex, members, entries, capabilities);
+        return new CommitToken(node, tokenSeq + 1, ringId, memberIndex, members, entries, level);
     }
 
     /** This token with {@code newEntries} and the next member index. */
     public CommitToken filled(final List<MemberEntry> newEntries) {
-        return new CommitToken(sender, tokenSeq, ringId, memberIndex + 1, members, newEntries, capabilities);
+        return new CommitToken(sender, tokenSeq, ringId, memberIndex + 1, members, newEntries, level);
     }
 
-    /** This token, with its capabilities reduced to those that a member with {@code own} supports too. */
-    public CommitToken restrictedTo(final Capabilities own) {
-        return new CommitToken(sender, tokenSeq, ringId, memberIndex, members, entries, capabilities.and(own));
+    /** This token, with its level lowered to that of a member if the member is older. */
+    public CommitToken restrictedTo(final Level own) {
+        return new CommitToken(sender, tokenSeq, ringId, memberIndex, members, entries, level.and(own));
     }
 }

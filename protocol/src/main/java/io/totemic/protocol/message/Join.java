@@ -4,7 +4,6 @@
  */
 package io.totemic.protocol.message;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -19,7 +18,7 @@ import io.totemic.protocol.Release;
  * @param failedList the excluded ones among them
  * @param ringSeq sequence of the sender's current ring
  * @param isLeave whether the sender leaves
- * @param capabilities capabilities of the sender
+ * @param level the level of the sender
  * @param nodelist number of the sender's edition of the nodelist; 0 if it was never changed while the cluster was
  *     running
  * @param release what the sender runs
@@ -30,32 +29,7 @@ public record Join(
         NodeSet failedList,
         long ringSeq,
         boolean isLeave,
-        Capabilities capabilities,
+        Level level,
         long nodelist,
         Release release)
-        implements TotemMessage {
-
-    /** Of a sender that does not say what it runs. */
-    public Join(
-            final NodeId sender,
-            final NodeSet procList,
-            final NodeSet failedList,
-            final long ringSeq,
-            final boolean isLeave,
-            final Capabilities capabilities,
-            final long nodelist) {
-        this(sender, procList, failedList, ringSeq, isLeave, capabilities, nodelist, Release.UNKNOWN);
-    }
-
-    public Join(
-            final NodeId sender,
-            final NodeSet procList,
-            final NodeSet failedList,
-            final long ringSeq,
-            final boolean isLeave,
-            final Level level,
-            final long nodelist,
-            final Release release) {
-        this(sender, procList, failedList, ringSeq, isLeave, level.capabilities(), nodelist, release);
-    }
-}
+        implements TotemMessage {}

@@ -6,9 +6,10 @@ package io.totemic.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
@@ -116,54 +117,37 @@ class FrameLayoutTest {
                                 NodeSet.of(NODE_1),
                                 RING.seq(),
                                 false,
-                                Capabilities.NONE,
-                                0),
+                                Level.CURRENT,
+                                0,
+                                Release.UNKNOWN),
                         """
-                        70c0 03 03 00 02000000 00000000
+                        70c0 03 03 00 02000000 fffffffd
                         02000000 | 03000000 | 01000000 | 0e0d0c0b0a000000
                         01000000 02000000 01ffffff
                         01000000
+                        0400 | ff0f0000
                         """,
                         """
-                        c070 03 03 00 00000002 00000000
+                        c070 03 03 00 00000002 fdffffff
                         00000002 | 00000003 | 00000001 | 0000000a0b0c0d0e
                         00000001 00000002 ffffff01
                         00000001
+                        0004 | 00000fff
                         """),
                 frame(
-                        "JOIN with capabilities below 32",
-                        new Join(NODE_2, NodeSet.of(NODE_2), NodeSet.EMPTY, 5, false, new Capabilities(0x0102_0304), 0),
+                        "JOIN of level 0.6",
+                        new Join(NODE_2, NodeSet.of(NODE_2), NodeSet.EMPTY, 5, false, Level.V0_6, 0, Release.UNKNOWN),
                         """
-                        70c0 03 03 00 02000000 04030201
+                        70c0 03 03 00 02000000 fffffffd
                         02000000 | 01000000 | 00000000 | 0500000000000000
                         02000000
+                        0400 | ff070000
                         """,
                         """
-                        c070 03 03 00 00000002 01020304
+                        c070 03 03 00 00000002 fdffffff
                         00000002 | 00000001 | 00000000 | 0000000000000005
                         00000002
-                        """),
-                frame(
-                        "JOIN with capabilities from 32 on",
-                        new Join(
-                                NODE_2,
-                                NodeSet.of(NODE_2),
-                                NodeSet.EMPTY,
-                                5,
-                                false,
-                                new Capabilities(0x8102_0304_8000_0001L),
-                                0),
-                        """
-                        70c0 03 03 00 02000000 01000080
-                        02000000 | 01000000 | 00000000 | 0500000000000000
-                        02000000
-                        0400 | 04030281
-                        """,
-                        """
-                        c070 03 03 00 00000002 80000001
-                        00000002 | 00000001 | 00000000 | 0000000000000005
-                        00000002
-                        0004 | 81020304
+                        0004 | 000007ff
                         """),
                 frame(
                         "LEAVE: node id 0, the leaver last",
@@ -173,19 +157,22 @@ class FrameLayoutTest {
                                 NodeSet.of(NODE_1, HIGH_NODE),
                                 5,
                                 true,
-                                Capabilities.NONE,
-                                0),
+                                Level.CURRENT,
+                                0,
+                                Release.UNKNOWN),
                         """
-                        70c0 03 03 00 00000000 00000000
+                        70c0 03 03 00 00000000 fffffffd
                         01000000 | 01000000 | 02000000 | 0500000000000000
                         02000000
                         01ffffff 01000000
+                        0400 | ff0f0000
                         """,
                         """
-                        c070 03 03 00 00000000 00000000
+                        c070 03 03 00 00000000 fdffffff
                         00000001 | 00000001 | 00000002 | 0000000000000005
                         00000002
                         ffffff01 00000001
+                        0004 | 00000fff
                         """),
                 frame(
                         "commit token, second entry not filled",
@@ -197,24 +184,26 @@ class FrameLayoutTest {
                                 NodeSet.of(NODE_1, NODE_2),
                                 Arrays.asList(
                                         new MemberEntry(new RingId(NODE_2, 9), 0x51525354, 0x61626364, true), null),
-                                Capabilities.NONE),
+                                Level.CURRENT),
                         """
-                        70c0 03 04 00 01000000 00000000
+                        70c0 03 04 00 01000000 fffffffd
                         44434241
                         01000000 0e0d0c0b0a000000
                         00000000 | 01000000 | 02000000
                         01000000 02000000
                         02000000 0900000000000000 54535251 64636261 01000000
                         00000000 0000000000000000 00000000 00000000 00000000
+                        0400 | ff0f0000
                         """,
                         """
-                        c070 03 04 00 00000001 00000000
+                        c070 03 04 00 00000001 fdffffff
                         41424344
                         00000001 0000000a0b0c0d0e
                         00000000 | 00000001 | 00000002
                         00000001 00000002
                         00000002 0000000000000009 51525354 61626364 00000001
                         00000000 0000000000000000 00000000 00000000 00000000
+                        0004 | 00000fff
                         """),
                 frame("forward", new Forward(NODE_2, RING, 7, 8, 9, Forward.ANY, true, new byte[] {0x11}), """
                         70c0 03 09 00 02000000 00000000
@@ -301,12 +290,12 @@ class FrameLayoutTest {
     void shouldWriteListsOfAsManyNodesAsARingMayHave() {
         final NodeSet all = NodeSet.copyOf(
                 IntStream.rangeClosed(1, 384).mapToObj(NodeId::new).toList());
-        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false, Capabilities.NONE, 0));
+        final byte[] join = Frames.encode(new Join(NODE_1, all, all, 1, false, Level.CURRENT, 0, Release.UNKNOWN));
         final byte[] commit = Frames.encode(CommitToken.create(NODE_1, 5, all));
-        final int highCapabilitiesBytes = 6;
+        final int highBitsBytes = 6;
 
-        assertThat(join).hasSize(3105);
-        assertThat(commit).hasSize(10793 + highCapabilitiesBytes);
+        assertThat(join).hasSize(3105 + highBitsBytes);
+        assertThat(commit).hasSize(10793 + highBitsBytes);
         assertThat(Frames.check(join)).isNull();
         assertThat(Frames.check(commit)).isNull();
         assertThat(FrameLayout.longestWithoutData(384)).isEqualTo(10793 + Appendix.MAX_BYTES);

@@ -6,7 +6,6 @@ package io.totemic.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
@@ -31,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 class FrameProperties {
 
     private static final int OFFSET = 3;
-    private static final int HIGH_CAPABILITIES_BYTES = 6;
+    private static final int HIGH_BITS_BYTES = 6;
 
     @Provide
     Arbitrary<TotemMessage> messages() {
@@ -109,11 +108,12 @@ class FrameProperties {
             } else if (message instanceof MergeDetect && length == FrameLayout.MERGE_DETECT_LENGTH) {
                 // Without its trailer it is a merge detect as sent by Corosync.
                 assertDecodesIfSane(truncated);
-            } else if (length == frame.length - HIGH_CAPABILITIES_BYTES && hasHighCapabilities(message)) {
-                // Without its trailer it is a frame of an earlier build.
-                assertDecodesIfSane(truncated);
+            } else if (length == frame.length - HIGH_BITS_BYTES
+                    && (message instanceof Join || message instanceof CommitToken)) {
+                // Without its trailer it is a frame of an older node.
+                assertThat(Frames.check(truncated)).isEqualTo(FrameFault.OLDER_NODE);
             } else if (message instanceof Beacon beacon && length == unpaddedLengthOf(beacon)) {
-                // Without its padding it is a beacon of an earlier build.
+                // The padding is not needed to read it.
                 assertThat(Frames.check(truncated)).isNull();
             } else if (message instanceof OrfToken token
                     && length
@@ -145,13 +145,6 @@ class FrameProperties {
         final int expected = Math.max(least, unpaddedLengthOf(beacon));
 
         assertThat(Frames.encode(beacon).length).isBetween(expected, expected + 1);
-    }
-
-    private static boolean hasHighCapabilities(final TotemMessage message) {
-        final Capabilities capabilities = message instanceof Join join
-                ? join.capabilities()
-                : message instanceof CommitToken token ? token.capabilities() : Capabilities.NONE;
-        return capabilities.bits() >>> Integer.SIZE != 0;
     }
 
     @Property(tries = 200, shrinking = ShrinkingMode.BOUNDED, edgeCases = EdgeCasesMode.NONE, seed = "1")

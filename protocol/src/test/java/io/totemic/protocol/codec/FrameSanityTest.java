@@ -6,9 +6,10 @@ package io.totemic.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Join;
@@ -32,9 +33,9 @@ class FrameSanityTest {
             OrfToken.draft(NODE_1, RING).retransmitRequests(1, 2).build();
     private static final RegularMessage MESSAGE =
             new RegularMessage(NODE_1, 1, 0, RING, false, false, new byte[] {1, 2, 3});
-    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Capabilities.NONE, 0);
+    private static final Join JOIN = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Level.CURRENT, 0, Release.UNKNOWN);
     private static final Join LEAVE =
-            new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Capabilities.NONE, 0);
+            new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Level.CURRENT, 0, Release.UNKNOWN);
     private static final CommitToken COMMIT_TOKEN = CommitToken.create(NODE_1, 9, BOTH);
 
     @Test

@@ -6,8 +6,8 @@ package io.totemic.protocol.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Release;
@@ -35,26 +35,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Compatibility with later builds, which may extend frames that are sent before the capabilities of the receiver are
- * known, and with earlier builds without capabilities.
- */
+/** Later builds may extend the frames that are sent before the level of the receiver is known. */
 class LaterBuildsTest {
 
     private static final NodeId NODE_1 = NodeId.of(1);
     private static final NodeId NODE_2 = NodeId.of(2);
     private static final NodeSet BOTH = NodeSet.of(NODE_1, NODE_2);
     private static final RingId RING = new RingId(NODE_1, 5);
-    private static final Capabilities LATER = Capabilities.OWN.plus(60);
-
-    /** Those that need no appendix. */
-    private static final Capabilities IN_HEADER = Capabilities.OWN.and(new Capabilities(0xFFFF_FFFFL));
 
     static Stream<TotemMessage> extensible() {
         return Stream.of(
-                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, IN_HEADER, 0),
-                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, IN_HEADER, 0),
-                new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), IN_HEADER),
                 new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false)),
                 new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", "")), ClusterId.NONE));
     }
@@ -62,7 +52,7 @@ class LaterBuildsTest {
     @ParameterizedTest
     @MethodSource("extensible")
     void shouldSkipAnAppendixThatItDoesNotKnow(final TotemMessage message) {
-        // A capability field of two bytes is too short and must be ignored.
+        // A field of two bytes is too short and must be ignored.
         for (final int length : new int[] {0, 2, Appendix.MAX_BYTES - 2}) {
             final byte[] frame = appended(Frames.encode(message), length, (byte) 0);
 
@@ -74,29 +64,38 @@ class LaterBuildsTest {
     @Test
     void shouldCarryTheReleaseOfTheSenderBehindAllThatEarlierBuildsRead() {
         for (final long nodelist : new long[] {0, 7}) {
-            final Join join =
-                    new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, LATER, nodelist, Release.of("0.5.0", "1cdd8fcd"));
+            final Join join = new Join(
+                    NODE_1, BOTH, NodeSet.EMPTY, 5, false, Level.CURRENT, nodelist, Release.of("0.5.0", "1cdd8fcd"));
 
             assertThat(Frames.decode(Frames.encode(join))).isEqualTo(join);
         }
     }
 
-    @Test
-    void shouldReadTheCapabilitiesBeforeWhatItDoesNotKnow() {
-        final Join join = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, LATER, 0);
-        final byte[] frame = Frames.encode(join);
+    static Stream<TotemMessage> withLevel() {
+        return Stream.of(
+                new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, Level.CURRENT, 0, Release.UNKNOWN),
+                new Join(NODE_1, NodeSet.of(NODE_2), NodeSet.of(NODE_1), 5, true, Level.CURRENT, 0, Release.UNKNOWN),
+                new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), Level.CURRENT));
+    }
+
+    @ParameterizedTest
+    @MethodSource("withLevel")
+    void shouldTakeALaterReleaseForItsOwnLevel(final TotemMessage message) {
+        final byte[] frame = Frames.encode(message);
         final byte[] longer = Arrays.copyOf(frame, frame.length + 3);
-        Arrays.fill(longer, frame.length, longer.length, (byte) 0xEE);
+        Arrays.fill(longer, frame.length - 3, longer.length, (byte) 0xFF);
         longer[frame.length - 6] = 4 + 3;
 
         assertThat(Frames.check(longer)).isNull();
-        assertThat(Frames.decode(longer)).isEqualTo(join);
+        assertThat(Frames.decode(longer)).isEqualTo(message);
+        assertThat(Frames.check(Arrays.copyOf(longer, longer.length - 1))).isEqualTo(FrameFault.LENGTH);
     }
 
     @Test
-    void shouldReadTheEditionOfTheNodelistAfterTheCapabilities() {
-        for (final Capabilities capabilities : new Capabilities[] {IN_HEADER, Capabilities.OWN, LATER}) {
-            final Join join = new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, capabilities, 0x0102_0304_0506_0708L);
+    void shouldReadTheEditionOfTheNodelistAfterTheLevel() {
+        for (final Level level : Level.values()) {
+            final Join join =
+                    new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, level, 0x0102_0304_0506_0708L, Release.UNKNOWN);
 
             assertThat(Frames.decode(Frames.encode(join))).isEqualTo(join);
         }
@@ -143,7 +142,6 @@ class LaterBuildsTest {
         }
     }
 
-    /** A build without a sequencer drops a longer token. */
     @Test
     void shouldLengthenATokenOnlyForAReservationOrAVeto() {
         final OrfToken plain = OrfToken.draft(NODE_1, RING).build();
@@ -170,16 +168,6 @@ class LaterBuildsTest {
         frame[FrameLayout.TYPE_OFFSET] = 31;
 
         assertThat(Frames.check(frame)).isEqualTo(FrameFault.TYPE);
-    }
-
-    /** Builds without capabilities reject a JOIN with additional bytes, but do not read its target field. */
-    @Test
-    void shouldAddNoByteForCapabilitiesBelow32() {
-        final Capabilities low = new Capabilities(0xFFFF_FFFFL);
-        assertThat(Frames.encode(new Join(NODE_1, BOTH, NodeSet.EMPTY, 5, false, low, 0)))
-                .hasSize(FrameLayout.JOIN_LISTS_OFFSET + 2 * Integer.BYTES);
-        assertThat(Frames.encode(new CommitToken(NODE_1, 1, RING, 0, BOTH, Arrays.asList(null, null), low)))
-                .hasSize(FrameLayout.COMMIT_LISTS_OFFSET + 2 * (Integer.BYTES + FrameLayout.COMMIT_ENTRY_LENGTH));
     }
 
     private static byte[] appended(final byte[] frame, final int length, final byte filling) {

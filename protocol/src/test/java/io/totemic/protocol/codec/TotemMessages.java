@@ -4,10 +4,11 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.ClusterId;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.message.Beacon;
@@ -146,22 +147,20 @@ final class TotemMessages {
         return Combinators.combine(nodes(), ringIds()).as(TokenHoldCancel::new);
     }
 
-    /** Half of them fit into the header, so that the frame has no trailer. */
-    static Arbitrary<Capabilities> capabilities() {
-        return Arbitraries.oneOf(Arbitraries.longs().between(0, 0xFFFF_FFFFL), Arbitraries.longs())
-                .map(Capabilities::new);
+    static Arbitrary<Level> levels() {
+        return Arbitraries.of(Level.class);
     }
 
     static Arbitrary<Join> joins() {
-        return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
-                .as((sender, proc, failed, ringSeq, capabilities) ->
-                        new Join(sender, proc, failed, ringSeq, false, capabilities, 0));
+        return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), levels())
+                .as((sender, proc, failed, ringSeq, level) ->
+                        new Join(sender, proc, failed, ringSeq, false, level, 0, Release.UNKNOWN));
     }
 
     static Arbitrary<Join> leaves() {
-        return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), capabilities())
-                .as((sender, proc, failed, ringSeq, capabilities) ->
-                        new Join(sender, proc.minus(sender), failed.plus(sender), ringSeq, true, capabilities, 0));
+        return Combinators.combine(nodes(), nodeSets(0), nodeSets(0), Arbitraries.longs(), levels())
+                .as((sender, proc, failed, ringSeq, level) -> new Join(
+                        sender, proc.minus(sender), failed.plus(sender), ringSeq, true, level, 0, Release.UNKNOWN));
     }
 
     static Arbitrary<Beacon> beacons() {
@@ -253,8 +252,8 @@ final class TotemMessages {
                         ringIds(),
                         Arbitraries.integers().between(0, members.size()),
                         entries.injectNull(0.3).list().ofSize(members.size()),
-                        capabilities())
-                .as((sender, tokenSeq, ringId, index, list, capabilities) ->
-                        new CommitToken(sender, tokenSeq, ringId, index, members, list, capabilities)));
+                        levels())
+                .as((sender, tokenSeq, ringId, index, list, level) ->
+                        new CommitToken(sender, tokenSeq, ringId, index, members, list, level)));
     }
 }

@@ -166,8 +166,9 @@ final class RefusedFramesTest {
                         0,
                         SECOND_NS * 6 / 5,
                         SECOND_NS / 5,
-                        Level.CURRENT.capabilities(),
-                        true),
+                        Level.CURRENT,
+                        true,
+                        Release.UNKNOWN),
                 bound -> bound / 2);
         fsm.start(0, 0, effects);
         effects.clear();

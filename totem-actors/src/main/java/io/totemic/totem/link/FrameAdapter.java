@@ -6,6 +6,7 @@ package io.totemic.totem.link;
 
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.KnownIds;
@@ -15,6 +16,7 @@ import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nodelist;
+import io.totemic.protocol.message.OlderJoin;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
@@ -104,6 +106,17 @@ public final class FrameAdapter implements LoopDuty {
         this.lease = lease;
         this.pauses = pauses;
         this.failures = failures;
+        intake.onOlderPeers(new OlderPeers.Listener() {
+            @Override
+            public void onOlderJoin(final OlderJoin join) {
+                membership.tell(new MembershipActor.OlderJoinReceived(join));
+            }
+
+            @Override
+            public void onRefusalEnded(final NodeId peer) {
+                membership.tell(new MembershipActor.RefusalEnded(peer));
+            }
+        });
     }
 
     /** The configuration was reloaded: replaces the nodelist. */
@@ -225,7 +238,6 @@ public final class FrameAdapter implements LoopDuty {
             }
         } else if (message instanceof Join join) {
             publisher.counts().onReceived(FrameCounts.Kind.JOIN);
-            links.onCapabilities(join.sender(), join.capabilities());
             if (join.isLeave()) {
                 intake.hasLeft(join.sender());
                 lease.tell(new PeerSignal.LifeEnded(intake.lifeOf(join.sender())));

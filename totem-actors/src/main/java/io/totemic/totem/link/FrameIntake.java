@@ -7,7 +7,9 @@ package io.totemic.totem.link;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingTime;
+import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.FrameSanity;
 import io.totemic.protocol.codec.Framing;
 import java.util.Locale;
@@ -28,6 +30,7 @@ public final class FrameIntake {
     private final FrameCounters counters;
     private final FaultLog log;
     private final EndedNodes ended;
+    private final OlderPeers older = new OlderPeers();
     private long[] lives = {};
     private final DirectBuffer frame = new UnsafeBuffer(0, 0);
 
@@ -67,6 +70,12 @@ public final class FrameIntake {
         configured = newConfigured;
         peers = newPeers;
         lives = newLives;
+        older.retain(newPeers);
+    }
+
+    /** Sets who learns of peers that are too old. */
+    void onOlderPeers(final OlderPeers.Listener listener) {
+        older.listen(listener);
     }
 
     /** The epoch of the process of this node that was heard last; 0 if none was, or the node is not configured. */
@@ -110,10 +119,7 @@ public final class FrameIntake {
                 ? epochs.onFrame(peer, epoch, counter, keyId)
                 : epochs.onHandshake(peer, epoch, counter, keyId, frame);
         if (fault == null && isForActors) {
-            fault = FrameSanity.check(frame, 0, frame.capacity());
-            if (fault == null && !FrameSanity.maySend(transmitter, frame, 0)) {
-                fault = FrameFault.SENDER;
-            }
+            fault = check(peer, epoch);
         }
         if (fault != null) {
             drop(fault, buffer, offset, length);
@@ -128,6 +134,23 @@ public final class FrameIntake {
         }
         counters.countHandshake();
         return null;
+    }
+
+    /** Checks the opened frame, which is genuine and new. */
+    private FrameFault check(final NodeId peer, final long epoch) {
+        final FrameFault fault = FrameSanity.check(frame, 0, frame.capacity());
+        if (fault != null && fault != FrameFault.OLDER_NODE) {
+            return fault;
+        }
+        if (!FrameSanity.maySend(peer.value(), frame, 0)) {
+            return FrameFault.SENDER;
+        }
+        if (fault != null) {
+            FrameCodec.decodeOlder(frame, 0, frame.capacity()).ifPresent(join -> older.refuse(join, epoch));
+            return fault;
+        }
+        final boolean isJoin = frame.getByte(FrameLayout.TYPE_OFFSET) == FrameLayout.TYPE_JOIN;
+        return older.isRefused(peer, epoch, isJoin) ? FrameFault.OLDER_NODE : null;
     }
 
     /**
@@ -179,6 +202,7 @@ public final class FrameIntake {
             case EPOCH -> "its epoch is not confirmed yet, the node is challenged";
             case REPLAY -> "it was received before or is far too old";
             case SENDER -> "it names another node as its sender: a member that has the key forges frames";
+            case OLDER_NODE -> older.reasonFor(new NodeId(envelopes.transmitterOf(buffer, offset)));
             case HANDSHAKE -> "it is a challenge or an answer that does not belong here";
             default -> "it cannot be read (" + fault.name().toLowerCase(Locale.ROOT) + ")";
         };

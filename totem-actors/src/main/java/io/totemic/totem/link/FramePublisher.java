@@ -139,6 +139,12 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     @Override
+    public void sendJoin(final NodeId target, final Join join) {
+        counts.onSent(FrameCounts.Kind.JOIN);
+        sendControl(target, join);
+    }
+
+    @Override
     public void broadcastMergeDetect(final MergeDetect message) {
         counts.onSent(FrameCounts.Kind.MERGE_DETECT);
         links.broadcastControl(buffer, 0, sealed(FrameStreams.CONTROL, message, EnvelopeCodec.EVERYBODY));

@@ -4,7 +4,6 @@
  */
 package io.totemic.totem.link;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -71,9 +70,6 @@ public interface Links extends AutoCloseable {
 
     /** Sets who is told, during {@link #drive()}, that frames to a peer take another link, and the last may be lost. */
     default void onFailover(final Consumer<NodeId> listener) {}
-
-    /** Tells the links what a peer's build can do, as announced in a genuine frame. */
-    default void onCapabilities(final NodeId peer, final Capabilities capabilities) {}
 
     /**
      * Called after a pause so long that the ring has gone on without this node: opens the incoming streams again, so

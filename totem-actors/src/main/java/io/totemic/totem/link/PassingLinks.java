@@ -4,7 +4,6 @@
  */
 package io.totemic.totem.link;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.NodeId;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -72,11 +71,6 @@ public abstract class PassingLinks implements Links {
     @Override
     public void onFailover(final Consumer<NodeId> listener) {
         links.onFailover(listener);
-    }
-
-    @Override
-    public void onCapabilities(final NodeId peer, final Capabilities capabilities) {
-        links.onCapabilities(peer, capabilities);
     }
 
     @Override

@@ -7,14 +7,16 @@ package io.totemic.totem.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Alarm;
-import io.totemic.protocol.Capabilities;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.FrameStreams;
 import io.totemic.protocol.codec.HandshakeCodec;
 import io.totemic.protocol.crypto.CipherSuite;
@@ -27,6 +29,7 @@ import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.KeyState;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.Nonce;
+import io.totemic.protocol.message.OlderJoin;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
@@ -64,7 +67,7 @@ class FrameIntakeTest {
     private long nowNs;
 
     /** A node without protocol actors; the frames that they would receive are kept. */
-    private final class Node implements Links {
+    private final class Node implements Links, OlderPeers.Listener {
         private final NodeId self;
         private final KeyRing keys;
         private final Map<NodeId, KeyState> received = new TreeMap<>();
@@ -72,6 +75,7 @@ class FrameIntakeTest {
         private final FramePublisher publisher;
         private final FrameIntake intake;
         private final List<TotemMessage> taken = new ArrayList<>();
+        private final List<NodeId> refused = new ArrayList<>();
 
         private Node(final NodeId self, final ClusterKey key, final long epoch) {
             this.self = self;
@@ -102,7 +106,18 @@ class FrameIntakeTest {
                             () -> new Nonce(random.nextLong(), random.nextLong()),
                             (peer, state) -> received.put(peer, state));
             intake = new FrameIntake(self, BOTH, envelopes, epochs, counters, new EndedNodes(), time);
+            intake.onOlderPeers(this);
             nodes.put(self, this);
+        }
+
+        @Override
+        public void onOlderJoin(final OlderJoin join) {
+            refused.add(join.sender());
+        }
+
+        @Override
+        public void onRefusalEnded(final NodeId peer) {
+            refused.remove(peer);
         }
 
         private void take(final byte[] envelope) {
@@ -342,7 +357,8 @@ class FrameIntakeTest {
 
         one.publisher.broadcastMergeDetect(new MergeDetect(TWO, RING));
         one.publisher.broadcastJoin(join(TWO));
-        one.publisher.broadcastJoin(new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true, Capabilities.NONE, 0));
+        one.publisher.broadcastJoin(
+                new Join(TWO, NodeSet.of(TWO), NodeSet.EMPTY, 4, true, Level.CURRENT, 0, Release.UNKNOWN));
         one.publisher.broadcastTokenHoldCancel(new TokenHoldCancel(TWO, RING));
         one.publisher.sendToken(TWO, OrfToken.draft(TWO, RING).build());
         one.publisher.sendCommitToken(TWO, CommitToken.create(TWO, 8, BOTH));
@@ -435,6 +451,63 @@ class FrameIntakeTest {
         assertThat(underway).isEmpty();
     }
 
+    @Test
+    void shouldDropAllFramesOfAnOlderProcessUntilItsNodeRestarts() {
+        final Node two = new Node(TWO, null, 22);
+        final Node older = new Node(ONE, null, 11);
+
+        sendAsOlderNode(join(ONE));
+        older.publisher.multicast(List.of(message(1)));
+        older.publisher.broadcastMergeDetect(new MergeDetect(ONE, RING));
+        deliver(100);
+
+        assertThat(two.taken).isEmpty();
+        assertThat(two.dropped(FrameFault.OLDER_NODE)).isEqualTo(3);
+        assertThat(two.refused).containsExactly(ONE);
+
+        new Node(ONE, null, 12).publisher.multicast(List.of(message(2)));
+        deliver(100);
+
+        assertThat(two.messages()).containsExactly(2);
+        assertThat(two.refused).isEmpty();
+    }
+
+    @Test
+    void shouldEndARefusalAtAJoinOfAKnownLevel() {
+        final Node two = new Node(TWO, null, 22);
+        sendAsOlderNode(join(ONE));
+
+        new Node(ONE, null, 11).publisher.broadcastJoin(join(ONE));
+        deliver(100);
+
+        assertThat(two.taken).containsExactly(join(ONE));
+        assertThat(two.refused).isEmpty();
+    }
+
+    @Test
+    void shouldRefuseNobodyForACommitTokenOrAJoinInTheNameOfAnother() {
+        final Node two = new Node(TWO, null, 22);
+
+        sendAsOlderNode(CommitToken.create(ONE, 8, BOTH));
+        sendAsOlderNode(join(TWO));
+
+        assertThat(two.taken).isEmpty();
+        assertThat(two.dropped(FrameFault.OLDER_NODE)).isEqualTo(1);
+        assertThat(two.dropped(FrameFault.SENDER)).isEqualTo(1);
+        assertThat(two.refused).isEmpty();
+    }
+
+    /** Node 2 receives this from the process 11 of node 1, without the low bits of its level. */
+    private void sendAsOlderNode(final TotemMessage message) {
+        final EnvelopeCodec envelopes = new EnvelopeCodec(CLUSTER, MAX_LENGTH);
+        final UnsafeBuffer envelope = new UnsafeBuffer(new byte[MAX_LENGTH]);
+        final int length = FrameCodec.encode(message, envelope, envelopes.frameOffset());
+        envelope.putInt(envelopes.frameOffset() + FrameLayout.LEVEL_OFFSET, 0);
+        final long counter = FrameStreams.counter(FrameStreams.CONTROL, 0);
+        final int sealed = envelopes.seal(envelope, 0, length, ONE.value(), 11, counter, EnvelopeCodec.EVERYBODY, 0);
+        nodes.get(TWO).take(Arrays.copyOf(envelope.byteArray(), sealed));
+    }
+
     /** Makes two nodes accept each other. */
     private void meet(final Node one, final Node two) {
         one.publisher.broadcastJoin(join(ONE));
@@ -459,7 +532,7 @@ class FrameIntakeTest {
     }
 
     private static Join join(final NodeId sender) {
-        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false, Capabilities.NONE, 0);
+        return new Join(sender, NodeSet.of(sender), NodeSet.EMPTY, 4, false, Level.CURRENT, 0, Release.UNKNOWN);
     }
 
     private static RegularMessage message(final int seq) {

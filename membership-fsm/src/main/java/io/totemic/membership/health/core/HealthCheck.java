@@ -60,7 +60,6 @@ public final class HealthCheck {
     private long witnessUntilNs = PeerHealth.NEVER_NS;
     private long beaconNs;
     private int beaconsSent;
-    private boolean judgesDirection;
     private NodeSet suspected = NodeSet.EMPTY;
     private long suspectedSinceNs;
     private NodeSet witnesses = NodeSet.EMPTY;
@@ -85,11 +84,6 @@ public final class HealthCheck {
     public void onTimers(final HealthTimers changed) {
         timers = changed;
         exclusions.onTimers(changed);
-    }
-
-    /** Sets whether all members blame the receiving end of a broken path. Otherwise both ends could be excluded. */
-    public void onJudgingDirection(final boolean isShared) {
-        judgesDirection = isShared;
     }
 
     /** The membership protocol has made a step. */
@@ -234,9 +228,9 @@ public final class HealthCheck {
                 : stalledSinceNs + timers.roundTripNs();
     }
 
-    /** Without promises, only the consensus timeout keeps a new ring from overtaking the lease of an excluded node. */
+    /** Before its first ring a node has no promises, so it leaves exclusions to the consensus timeout. */
     private boolean mayAsk() {
-        return ring.hasBeacons() && ring.candidates().minus(self).isSubsetOf(ring.peers());
+        return !ring.members().isEmpty();
     }
 
     private void judge(final long nowNs, final Effects<HealthEffect> out) {
@@ -404,7 +398,7 @@ public final class HealthCheck {
         final boolean isOneSided = isAccused != peers.get(one).finds(other, Symptom.DATA_LOST);
         final boolean hearsWorse =
                 peers.get(one).missedFrom(other) > 2 * peers.get(other).missedFrom(one);
-        return judgesDirection && (isOneSided ? isAccused : hearsWorse);
+        return isOneSided ? isAccused : hearsWorse;
     }
 
     /** What this node itself finds wrong with a peer. */

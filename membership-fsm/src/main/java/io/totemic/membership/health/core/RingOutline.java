@@ -10,13 +10,12 @@ import io.totemic.protocol.PrimaryRule;
 /**
  * What the health check needs to know of the membership protocol.
  *
- * @param members the members of the last installed ring
+ * @param members the members of the last installed ring; none before the first
  * @param candidates the nodes of the ring that is being formed; otherwise the members
  * @param unready candidates from outside the last ring that keep its members from agreeing on the next one
- * @param peers the other nodes of the nodelist, except for those that are known not to understand beacons
+ * @param peers the other nodes of the nodelist
  * @param configured the number of nodes in the nodelist
  * @param rule has the votes of the nodes; none without a quorum provider
- * @param hasBeacons whether all members understand beacons and make promises
  * @param isWaitingForDisk whether this node cannot enter the next ring before a write has ended
  */
 public record RingOutline(
@@ -26,7 +25,6 @@ public record RingOutline(
         NodeSet peers,
         int configured,
         PrimaryRule rule,
-        boolean hasBeacons,
         boolean isWaitingForDisk) {
 
     /** Most nodes, so that no node judges alone, and most votes, so that a verdict never costs the quorum. */

@@ -42,8 +42,7 @@ public final class Survey {
     private static final int DISTANCE_MAX_MS = 0xFFFF;
 
     private final NodeId self;
-    private final int longFrameBytes;
-    private int paddingBytes;
+    private final int paddingBytes;
     private final TreeMap<NodeId, TriedPeer> peers = new TreeMap<>();
     private final Blame blame = new Blame();
     private NodeSet surveyed = NodeSet.EMPTY;
@@ -56,17 +55,11 @@ public final class Survey {
     /** {@code longFrameBytes} is the length of the longest data frame that this node sends. */
     public Survey(final NodeId self, final int longFrameBytes) {
         this.self = self;
-        this.longFrameBytes = longFrameBytes;
-        onPieces(false);
+        // The ring repeats frames in pieces, so it needs only paths that pass a piece, not a burst.
+        paddingBytes = Math.min(longFrameBytes, FrameLayout.PIECE_MAX_LENGTH) - FrameLayout.TRIAL_HEADER_LENGTH;
     }
 
-    /** Sets whether the ring can repeat frames in pieces. It then needs only paths that pass a piece, not a burst. */
-    public void onPieces(final boolean hasPieces) {
-        paddingBytes = (hasPieces ? Math.min(longFrameBytes, FrameLayout.PIECE_MAX_LENGTH) : longFrameBytes)
-                - FrameLayout.TRIAL_HEADER_LENGTH;
-    }
-
-    /** These are the other members of the ring; none if a member does not understand trials. */
+    /** These are the other members of the ring. */
     public void onPeers(final NodeSet next, final long nowNs) {
         if (next.equals(surveyed)) {
             return;

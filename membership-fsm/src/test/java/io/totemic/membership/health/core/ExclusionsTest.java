@@ -47,7 +47,7 @@ class ExclusionsTest {
 
     private void install(final NodeSet members, final long stalledNs) {
         exclusions.onRing(
-                new RingOutline(members, members, NodeSet.EMPTY, ALL.minus(SELF), 3, PrimaryRule.QUORATE, true, false),
+                new RingOutline(members, members, NodeSet.EMPTY, ALL.minus(SELF), 3, PrimaryRule.QUORATE, false),
                 stalledNs,
                 nowNs);
     }

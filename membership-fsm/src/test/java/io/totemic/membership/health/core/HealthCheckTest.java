@@ -97,15 +97,6 @@ class HealthCheckTest {
         }
     }
 
-    /** An older build blames the higher end, so both would be excluded. */
-    @Test
-    void shouldBlameTheHigherEndOfAPathBesideAnOlderBuild() {
-        begin("4>2:TOKEN:lost");
-        checks.values().forEach(check -> check.onJudgingDirection(false));
-        run(2500);
-        assertThat(verdicts).containsExactly("4 TOKENS_LOST");
-    }
-
     /** Seed 327294674224 of the sick nodes: a restarted node blamed the only member that had banned the culprit. */
     @Test
     void shouldLetAJoiningNodeBlameTheBannedEndOfAPath() {
@@ -365,15 +356,13 @@ class HealthCheckTest {
                     node,
                     new HealthCheck(
                             node, timers(900), outline(node), exclusions.computeIfAbsent(node, Exclusions::new)));
-            checks.get(node).onJudgingDirection(true);
             checks.get(node).onStalled(0);
         }
     }
 
     private RingOutline outline(final NodeId node) {
         final NodeSet ring = members.contains(node) ? members : NodeSet.of(node);
-        return new RingOutline(
-                ring, ring.plus(strangers), NodeSet.EMPTY, ALL.minus(node), ALL.size(), rule, true, false);
+        return new RingOutline(ring, ring.plus(strangers), NodeSet.EMPTY, ALL.minus(node), ALL.size(), rule, false);
     }
 
     private void run(final long ms) {
