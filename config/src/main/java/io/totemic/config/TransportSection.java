@@ -54,7 +54,7 @@ final class TransportSection {
 
     /**
      * A group in 239.192.0.0/16, derived from a 16-bit hash, so that clusters with different names rarely share one.
-     * Its last octet is odd, as older builds need it.
+     * Its last octet is odd. All releases must derive the same group.
      */
     private static String derivedAddress(final String clusterName) {
         int hash = 0;

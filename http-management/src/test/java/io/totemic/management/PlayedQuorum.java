@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.protocol.Level;
 import io.totemic.Quorum;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.Effects;
@@ -71,7 +72,7 @@ final class PlayedQuorum implements Quorum {
     /** What a node that has just started contributes to the synchronisation of its first ring. */
     private static byte[] contribution(final RingTally tally) {
         final Effects<QuorumEffect> effects = new Effects<>();
-        tally.onConfiguration(new RegularConfiguration(new RingId(SELF, 4), NODES, NODES), 0, effects);
+        tally.onConfiguration(new RegularConfiguration(new RingId(SELF, 4), NODES, NODES, Level.CURRENT), 0, effects);
         final List<byte[]> contributions = new ArrayList<>();
         effects.drainTo(effect -> {
             if (effect instanceof QuorumEffect.Contribute contribute) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.journal;
 
+import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.MembershipInput;
@@ -119,7 +120,7 @@ final class NodeJournalTest {
     }
 
     private void deliver(final long ringSeq, final NodeSet members, final NodeSet joined) {
-        probe.configurationDelivered(new RegularConfiguration(ring(ringSeq), members, joined));
+        probe.configurationDelivered(new RegularConfiguration(ring(ringSeq), members, joined, Level.CURRENT));
     }
 
     private static RingId ring(final long seq) {

@@ -68,11 +68,6 @@ public enum Level {
         return this != V0_6;
     }
 
-    /** The numbers by which a node of this level announces itself. */
-    public Capabilities capabilities() {
-        return this == V0_7 ? Capabilities.OWN : Capabilities.OWN.minus(Capabilities.NONE.plus(43));
-    }
-
     /** The release, such as {@code 0.7}. */
     @Override
     public String toString() {

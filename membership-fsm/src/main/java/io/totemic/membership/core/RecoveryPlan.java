@@ -4,7 +4,6 @@
  */
 package io.totemic.membership.core;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -22,7 +21,7 @@ import io.totemic.protocol.RingId;
  *     highest aru a single member resends for all, since it has everything; beyond it, every member resends what it has
  * @param highestDelivered the highest seq that a member of {@code transitional} has delivered: all members have the
  *     safe messages up to it
- * @param capabilities capabilities that all members support
+ * @param level the level of the oldest member
  */
 public record RecoveryPlan(
         RingId ringId,
@@ -33,7 +32,7 @@ public record RecoveryPlan(
         boolean isExchangeNeeded,
         int sendsFromSeq,
         int highestDelivered,
-        Capabilities capabilities) {
+        Level level) {
 
     /** Members that do not come from the old ring. */
     public NodeSet joined() {
@@ -43,32 +42,5 @@ public record RecoveryPlan(
     /** Members of the old ring that do not move to the new one. */
     public NodeSet left() {
         return oldMembers.minus(transitional);
-    }
-
-    public RecoveryPlan(
-            final RingId ringId,
-            final NodeSet members,
-            final RingId oldRingId,
-            final NodeSet oldMembers,
-            final NodeSet transitional,
-            final boolean isExchangeNeeded,
-            final int sendsFromSeq,
-            final int highestDelivered,
-            final Level level) {
-        this(
-                ringId,
-                members,
-                oldRingId,
-                oldMembers,
-                transitional,
-                isExchangeNeeded,
-                sendsFromSeq,
-                highestDelivered,
-                level.capabilities());
-    }
-
-    /** The level of the oldest member. */
-    public Level level() {
-        return capabilities.level();
     }
 }

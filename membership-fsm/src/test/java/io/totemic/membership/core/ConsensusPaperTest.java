@@ -314,9 +314,12 @@ class ConsensusPaperTest {
         final FsmDriver driver = new FsmDriver(1).inOperational(nodes(1, 2, 3));
         final long seq = driver.fsm.ringId().seq();
 
-        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq - 1)))).isEmpty();
-        assertThat(driver.insisting(() -> driver.mergeDetect(2, ring(2, seq - 1)))).isEmpty();
-        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq + 1)))).isNotEmpty();
+        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq - 1))))
+                .isEmpty();
+        assertThat(driver.insisting(() -> driver.mergeDetect(2, ring(2, seq - 1))))
+                .isEmpty();
+        assertThat(driver.insisting(() -> driver.foreignMessage(2, ring(2, seq + 1))))
+                .isNotEmpty();
     }
 
     /** The last frames of a node that has left may be delayed, and must not break the ring of the others. */

@@ -5,7 +5,7 @@
 package io.totemic.membership.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.function.Supplier;
+
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Drives a single state machine. Other nodes exist only as the frames that a test passes in.

@@ -91,7 +91,7 @@ class FrameSanityTest {
     void shouldRejectCountsThatDoNotFitTheLength() {
         assertThat(withU32(TOKEN, 53, 1)).isEqualTo(FrameFault.LENGTH);
         assertThat(withU32(JOIN, 17, 0)).isEqualTo(FrameFault.LENGTH);
-        assertThat(withU32(JOIN, 17, 3)).isEqualTo(FrameFault.LENGTH);
+        assertThat(withU32(JOIN, 17, 4)).isEqualTo(FrameFault.LENGTH);
         assertThat(withU32(COMMIT_TOKEN, 37, 1)).isEqualTo(FrameFault.LENGTH);
     }
 

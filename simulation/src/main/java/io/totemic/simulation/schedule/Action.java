@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation.schedule;
 
-import io.totemic.protocol.Capabilities;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -67,11 +66,7 @@ public sealed interface Action {
     record JumpClock(NodeId node, long byNs) implements Action {}
 
     /** From its next start on, the node has this level. Without this action it has the current one. */
-    record Build(NodeId node, Level level) implements Action {
-        public Build(final NodeId node, final Capabilities capabilities) {
-            this(node, capabilities.level());
-        }
-    }
+    record Build(NodeId node, Level level) implements Action {}
 
     /**
      * The node's ring id file is lost or damaged, which is the same to the node: its next incarnation starts without a

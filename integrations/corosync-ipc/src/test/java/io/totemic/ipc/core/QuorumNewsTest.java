@@ -4,6 +4,7 @@
  */
 package io.totemic.ipc.core;
 
+import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.journal.JournalProbe;
@@ -91,10 +92,10 @@ class QuorumNewsTest {
         final NodeJournal journal = new NodeJournal();
         final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
         final NodeSet all = NodeSet.of(NODE_1, NODE_2, NODE_3);
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2)));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 12), all, NodeSet.EMPTY));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 16), all, NodeSet.of(NODE_3)));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all, Level.CURRENT));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2), Level.CURRENT));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 12), all, NodeSet.EMPTY, Level.CURRENT));
+        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 16), all, NodeSet.of(NODE_3), Level.CURRENT));
         final QuorumNews late = new QuorumNews(journal.joins()::on);
 
         late.take(status(4, Rule.MAJORITY, 3, NODE_1, NODE_2, NODE_3));

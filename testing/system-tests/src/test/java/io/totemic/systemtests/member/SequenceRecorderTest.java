@@ -4,6 +4,7 @@
  */
 package io.totemic.systemtests.member;
 
+import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.NodeId;
@@ -42,7 +43,7 @@ final class SequenceRecorderTest {
             final Kind kind, final RingId ringId, final NodeSet nodes, final NodeSet companions) {
         return new ConfigurationChanged(
                 "bench",
-                new GroupConfiguration(kind, ringId, nodes, companions, null),
+                new GroupConfiguration(kind, ringId, nodes, companions, null, Level.CURRENT),
                 List.of(),
                 Collections.unmodifiableSortedMap(new TreeMap<>()),
                 Collections.unmodifiableSortedMap(new TreeMap<>()));
