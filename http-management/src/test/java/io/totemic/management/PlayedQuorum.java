@@ -4,12 +4,12 @@
  */
 package io.totemic.management;
 
-import io.totemic.protocol.Level;
 import io.totemic.Quorum;
 import io.totemic.config.ClusterConfig;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.LeaseValue;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PartitionForecast;

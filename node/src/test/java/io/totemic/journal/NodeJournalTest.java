@@ -4,12 +4,12 @@
  */
 package io.totemic.journal;
 
-import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.membership.core.MembershipInput;
 import io.totemic.membership.core.MembershipStep;
 import io.totemic.protocol.GatherReason;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;

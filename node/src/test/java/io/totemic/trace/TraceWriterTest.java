@@ -122,7 +122,8 @@ final class TraceWriterTest {
                 ringId,
                 NodeSet.of(SELF, OTHER),
                 NodeSet.of(SELF),
-                new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2), Level.CURRENT);
+                new QuorumVerdict(QuorumVerdict.State.QUORATE, 2, 2, 2),
+                Level.CURRENT);
     }
 
     private static RegularMessage frame(final int seq) {

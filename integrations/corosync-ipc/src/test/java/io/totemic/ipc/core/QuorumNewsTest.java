@@ -4,11 +4,11 @@
  */
 package io.totemic.ipc.core;
 
-import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.journal.JournalProbe;
 import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumExplanation;
@@ -93,9 +93,12 @@ class QuorumNewsTest {
         final JournalProbe probe = new JournalProbe(journal, NodeId.of(1));
         final NodeSet all = NodeSet.of(NODE_1, NODE_2, NODE_3);
         probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 4), all, all, Level.CURRENT));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2), Level.CURRENT));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 12), all, NodeSet.EMPTY, Level.CURRENT));
-        probe.configurationDelivered(new RegularConfiguration(new RingId(NODE_1, 16), all, NodeSet.of(NODE_3), Level.CURRENT));
+        probe.configurationDelivered(
+                new RegularConfiguration(new RingId(NODE_1, 8), all, NodeSet.of(NODE_2), Level.CURRENT));
+        probe.configurationDelivered(
+                new RegularConfiguration(new RingId(NODE_1, 12), all, NodeSet.EMPTY, Level.CURRENT));
+        probe.configurationDelivered(
+                new RegularConfiguration(new RingId(NODE_1, 16), all, NodeSet.of(NODE_3), Level.CURRENT));
         final QuorumNews late = new QuorumNews(journal.joins()::on);
 
         late.take(status(4, Rule.MAJORITY, 3, NODE_1, NODE_2, NODE_3));

@@ -4,9 +4,9 @@
  */
 package io.totemic.systemtests.member;
 
-import io.totemic.protocol.Level;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
