@@ -54,7 +54,7 @@ class ReloadedSettingsTest {
                 .as("node 4 is a stranger now")
                 .isEmpty();
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.OPERATIONAL);
-        driver.mergeDetect(9, ring(9, 100));
+        driver.insisting(() -> driver.mergeDetect(9, ring(9, 100)));
         assertThat(driver.fsm.stateName()).isEqualTo(StateName.GATHER);
     }
 
