@@ -20,8 +20,8 @@ import io.totemic.protocol.RingId;
  *     since the last regular configuration that was delivered here. They have delivered the same messages to the group
  *     as this node
  * @param verdict the quorum decision; pending in a transitional configuration
- * @param level the level of the oldest node of the ring. A message in a form that the previous release cannot read takes
- *     effect only if the configuration in which it is delivered has the level for it
+ * @param level the level of the oldest node of the ring. A message in a form that the previous release cannot read
+ *     takes effect only if the configuration in which it is delivered has the level for it
  */
 public record GroupConfiguration(
         Kind kind, RingId ringId, NodeSet nodes, NodeSet transitionalSet, QuorumVerdict verdict, Level level) {
