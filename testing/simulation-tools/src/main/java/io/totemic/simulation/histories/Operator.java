@@ -185,7 +185,9 @@ final class Operator {
                 || (isNewCluster && complaints.contains("to begin a new cluster"))) {
             // A node that has missed a change of both name and nodes cannot know its cluster again.
             tenants.check(
-                    foreign.contains(node) || hasFormerRoster(node) || complaints.contains("with nodes"),
+                    foreign.contains(node)
+                            || speaksForFormerCluster(node, complaints)
+                            || complaints.contains("with nodes"),
                     () -> "Identity: node " + node + " has its own state, but says: " + complaints);
             cluster.crash(node);
             directories.setAside(node, complaints.contains("--foreign"));
@@ -196,9 +198,13 @@ final class Operator {
         }
     }
 
-    /** A crash can come before the roster is replaced. With most votes, the host is then its former cluster again. */
-    private boolean hasFormerRoster(final int node) {
-        return storedClusterOf(node).equals(formerClusters.get(node));
+    /**
+     * A crash can come before the roster is replaced. With most votes, the host is then its former cluster again, and
+     * what it has refused as such stays refused until it restarts.
+     */
+    private boolean speaksForFormerCluster(final int node, final String complaints) {
+        return formerClusters.containsKey(node)
+                && complaints.contains("but this is cluster " + formerClusters.get(node));
     }
 
     private ClusterId storedClusterOf(final int node) {
