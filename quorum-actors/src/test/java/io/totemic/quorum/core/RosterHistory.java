@@ -249,8 +249,8 @@ final class RosterHistory {
     }
 
     /**
-     * A history that chance hardly finds. Nodes 1 to 3 agree that node 1 alone has a vote. Nodes 2 and 3 crash when they
-     * have stored only their promises, and come back beside nodes 4 and 5. Returns what was wrong; null if nothing was.
+     * A history that chance hardly finds. Nodes 1 to 3 agree that node 1 alone has a vote. Nodes 2 and 3 crash when
+     * they have stored only their promises, and come back beside nodes 4 and 5. Returns what was wrong, or null.
      */
     String crashAfterPromises() {
         nodes.forEach(Node::start);
