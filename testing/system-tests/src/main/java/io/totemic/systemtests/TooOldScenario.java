@@ -67,7 +67,8 @@ final class TooOldScenario extends Scenario {
         final List<Integer> majority = ring.nodesBut(1);
         majority.forEach(node -> ring.startMember(node, List.of(), ofMajority.member(), List.of()));
         ring.awaitMembers();
-        final RingLog.Installed before = ring.awaitRing();
+        ring.awaitRing();
+        final long before = RingLog.of(ring.process(2)).formations();
         final Traffic traffic = new Traffic(ring, report());
         traffic.write(RATE, BYTES);
 
@@ -80,13 +81,16 @@ final class TooOldScenario extends Scenario {
         } else {
             majority.forEach(node -> claimRefused(ring, node, List.of(1)));
         }
-        final RingLog.Installed after = ring.awaitRing(majority);
+        ring.awaitRing(majority);
+        final long changes = RingLog.of(ring.process(2)).formations() - before;
+        // A node learns whom it calls only from the answer, so its first JOIN costs an old ring one change (0176).
+        final int allowed = ofMajority.isCurrent() ? 0 : 1;
         report().claim(
-                        after.equals(before),
-                        "the majority of %s keeps its ring: %s, then %s",
+                        changes <= allowed,
+                        "the majority of %s keeps its members, with %d changes of the ring, at most %d",
                         ofMajority.name(),
-                        before,
-                        after);
+                        changes,
+                        allowed);
         traffic.claimDelivered(majority, majority);
         report().claim(ring.exceptions().isEmpty(), "no exceptions: %s", ring.exceptions());
     }
