@@ -12,6 +12,7 @@ import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.Release;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.StateName;
 import io.totemic.protocol.message.CommitToken;
@@ -119,7 +120,7 @@ final class RingFormation {
                 true,
                 settings.level(),
                 nodelists.edition(),
-                settings.release())));
+                Release.UNKNOWN)));
     }
 
     boolean isListening() {
