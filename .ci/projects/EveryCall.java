@@ -5,6 +5,7 @@
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.map.Lifetime;
 import io.totemic.queue.Schedule;
 import io.totemic.replicated.Place;
@@ -46,7 +47,7 @@ public class EveryCall {
     static void useLocks(TotemicClient client) {
         client.lock("a").lock();
         client.lock("a").unlock();
-        await(await(client.acquire("a", LockTable.Mode.SHARED, null)).orElseThrow().release());
+        await(((Locks.Held) await(client.acquire("a", LockTable.Mode.SHARED, null))).release());
         var elected = new CompletableFuture<Place>();
         client.election("chief", new LeaderElection.Listener() {
             @Override

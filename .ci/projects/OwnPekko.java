@@ -54,7 +54,7 @@ public class OwnPekko {
             System.out.println("streamed " + await(stream.second()));
 
             var orders = ReplicatedMap.open(totemic, "stored", MapSettings.ofInMemory(String.class, Order.class));
-            FencedLock lock = Locks.open(totemic, "locks").reentrantLock("orders");
+            FencedLock lock = Locks.open(totemic, "locks").readWriteLock("orders").writeLock();
             lock.lock();
             try {
                 orders.asMap().put("last", new Order(3));

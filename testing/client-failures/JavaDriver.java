@@ -2,9 +2,9 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
 import io.totemic.replicated.Place;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The driver of the Java client for failures.py. All clients share one JVM. */
 public final class JavaDriver {
-    private static final Map<String, HeldLock> LOCKS = new ConcurrentHashMap<>();
+    private static final Map<String, Locks.Held> LOCKS = new ConcurrentHashMap<>();
     private static final Set<String> SUSPENDED = ConcurrentHashMap.newKeySet();
     private static final Set<String> WRITTEN = ConcurrentHashMap.newKeySet();
     private static final AtomicInteger FAILURES = new AtomicInteger();
@@ -38,7 +38,7 @@ public final class JavaDriver {
         Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(JavaDriver::observe, 0, 200, TimeUnit.MILLISECONDS);
         while (System.in.read() >= 0) {
-            final long held = LOCKS.values().stream().filter(HeldLock::isHeld).count();
+            final long held = LOCKS.values().stream().filter(Locks.Held::isHeld).count();
             final String report = held + " " + SUSPENDED.size() + " " + WRITTEN.size() + " " + FAILURES;
             SUSPENDED.clear();
             WRITTEN.clear();
@@ -60,7 +60,7 @@ public final class JavaDriver {
                     .timeout(timeout)
                     .connect();
             final var acquired = client.acquire(key, LockTable.Mode.EXCLUSIVE, null);
-            LOCKS.put(key, acquired.toCompletableFuture().join().orElseThrow());
+            LOCKS.put(key, (Locks.Held) acquired.toCompletableFuture().join());
             final SharedMap<String, Long> counts = client.map("counts", String.class, Long.class);
             Place version = counts.put(key, 1L).toCompletableFuture().join();
             while (true) {

@@ -75,19 +75,17 @@ public interface LockEngine {
 
     /** What {@link Locks.Held} tells of a grant. */
     interface News {
-        CompletableFuture<Done> lost();
+        CompletableFuture<Void> lost();
 
-        CompletableFuture<Done> suspended();
+        CompletableFuture<Void> suspended();
 
-        CompletableFuture<Done> released();
+        CompletableFuture<Void> released();
 
         CompletableFuture<Mode> wanted();
     }
 
     /** Without a delay, the actor uses the takeover delay of the node. */
     Behavior<LockTable.Command> table(TotemicNode node, String name, Optional<Duration> delay);
-
-    Behavior<DistributedLock.Command> single(TotemicNode node, String name, Optional<Duration> delay);
 
     Table open(TotemicNode node, String name);
 }

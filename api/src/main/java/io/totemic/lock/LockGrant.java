@@ -7,12 +7,17 @@ package io.totemic.lock;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.HeldLocks;
 import io.totemic.replicated.Place;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Future;
 
 /** A lock that was granted, on a node or to a client. Safe from any thread. */
 @InternalApi
 public interface LockGrant {
+
+    /** Why a node suspends or loses its locks. */
+    String TROUBLE_ON_NODE = "its node has lost the ring or quorum, or is leaving or closed";
+
     String key();
 
     /** The token of the last grant, which a downgrade makes greater. */
@@ -50,8 +55,11 @@ public interface LockGrant {
     /** Sets what runs after each change, and must only pass the news on. */
     void onChange(Runnable action);
 
-    /** Why the lock was last suspended or lost; empty if that is not known. */
-    default Optional<String> trouble() {
-        return Optional.empty();
+    /** Why the lock was last suspended or lost; empty if it never was. */
+    Optional<String> trouble();
+
+    /** For how long from before this call the lock is certainly held. Only the lease of a client promises any time. */
+    default Duration remaining() {
+        return Duration.ZERO;
     }
 }

@@ -14,6 +14,6 @@ public final class LockLostException extends IllegalMonitorStateException {
 
     LockLostException(final LockGrant held, final String advice) {
         super("lock " + held.key() + " with token " + held.token() + " may have passed to others: "
-                + held.trouble().orElse("its node has lost the ring or quorum, or is leaving or closed") + advice);
+                + held.trouble().orElse(LockGrant.TROUBLE_ON_NODE) + advice);
     }
 }

@@ -35,8 +35,16 @@ import org.apache.pekko.actor.typed.Behavior;
  *       same time have the same token. A resource that refuses smaller tokens than it has seen is safe whatever clocks
  *       and pauses do.
  *   <li><b>By the clock</b>, nobody receives {@link Granted} while an earlier holder has not been notified that its
- *       grant is over, <i>provided</i> that no node is delayed by more than the bound that {@link DistributedLock}
- *       describes. After the loss of a node, only the locks that it held wait for the takeover delay.
+ *       grant is over, <i>provided</i> that no node is delayed by more than a bound. A node that was cut off suspends
+ *       its holders within {@code totemic.silence}, or without that setting within the token timeout. Holders continue
+ *       while the ring changes as long as their node has its quorum lease. The remaining nodes notify nobody of a grant
+ *       until that time and a margin have passed. They do not wait for a node that has certainly ended ({@link
+ *       TotemicNode#hasEnded}): its process was killed or has crashed and its host has reported that, or it left in an
+ *       orderly way. So a node may be delayed by that margin: 1 s with {@code totemic.silence}, otherwise the consensus
+ *       timeout (4.4 s with three nodes and the default settings). This includes pauses of its JVM, a slow network and
+ *       a busy dispatcher. A holder that pauses for longer acts as holder from the end of the pause until it is
+ *       notified, which is as soon as its node has read what arrived meanwhile. Only tokens protect against that.
+ *       After the loss of a node, only the locks that it held wait for the takeover delay.
  * </ul>
  *
  * <p>The locks are in memory, about 680 bytes of heap each. Their encoded table has at most 64 MiB.

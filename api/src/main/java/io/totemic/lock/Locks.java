@@ -72,20 +72,15 @@ public final class Locks implements AutoCloseable {
                 LockEngine.namesFencesByKeys(totemic, table));
     }
 
-    /** What became of a request for a lock. */
+    /** What became of a request for a lock, on a node or on a client. It and its cases need no Pekko. */
     public sealed interface Attempt {}
 
     /**
-     * The lock was not granted.
+     * The lock was not granted. Only {@link Reason#BUSY} means that somebody else has it.
      *
      * @param explanation for people; it has no part in {@code equals}
      */
     public record NotHeld(Reason reason, String explanation) implements Attempt {
-        /** Without an explanation. */
-        public NotHeld(final Reason reason) {
-            this(reason, "");
-        }
-
         /** Whether the table serves, and only the takeover delay was in the way. */
         public boolean isTakeoverPending() {
             return LockEngine.TAKEOVER.equals(explanation) || LockEngine.STARTING.equals(explanation);
@@ -103,7 +98,7 @@ public final class Locks implements AutoCloseable {
     }
 
     /**
-     * A lock that was granted. It is released by {@link #release}, {@link #close}, or the end of the table.
+     * A lock that was granted. It is released by {@link #release}, {@link #close}, or the end of its table or client.
      *
      * <p>Check {@link #isHeld} before each use of what the lock protects, or pass on the token. Always release it: a
      * node that leaves waits for that.
@@ -135,33 +130,47 @@ public final class Locks implements AutoCloseable {
 
         /**
          * Whether the lock is certainly held at this moment. This also becomes false, without any message, when the
-         * quorum lease of the node expires. It can become true again, unless {@link #whenLost} is complete: a ring that
-         * changes suspends the lock, but nobody else need have had it.
+         * lease of the node or client runs out. It can become true again, unless {@link #whenLost} is complete: a ring
+         * that changes suspends the lock, but nobody else need have had it.
          */
         public boolean isHeld() {
             return caller.isHeld();
         }
 
-        /** Completes when the lock has passed to others, or when the table closes or its node leaves. */
-        public CompletionStage<Done> whenLost() {
+        /** Completes when the lock has passed to others, or when its table, node or client is closed. */
+        public CompletionStage<Void> whenLost() {
             return news.lost().minimalCompletionStage();
         }
 
         /**
          * Completes when others may be granted the lock for the first time, because its node has lost the ring or
-         * quorum: stop whatever it protects. The lock may still be held again afterwards.
+         * quorum, or its client the lease: stop whatever it protects. The lock may still be held again afterwards.
          */
-        public CompletionStage<Done> whenSuspended() {
+        public CompletionStage<Void> whenSuspended() {
             return news.suspended().minimalCompletionStage();
         }
 
-        /** Completes when another owner waits for the lock, with how it wants it. */
+        /** Why the lock was last suspended or lost, for people; empty if it never was. */
+        public Optional<String> trouble() {
+            return caller.trouble();
+        }
+
+        /** For how long from before this call a client certainly holds the lock; zero on a node. */
+        @InternalApi
+        public Duration remaining() {
+            return caller.remaining();
+        }
+
+        /**
+         * Completes when another owner waits for the lock, with how it wants it. A client is not told of that, so there
+         * the stage fails with {@code UnsupportedOperationException}.
+         */
         public CompletionStage<Mode> whenWanted() {
             return news.wanted().minimalCompletionStage();
         }
 
         /** Releases the lock. Completes when the cluster has taken note of it; also if it was lost, or quorum is. */
-        public CompletionStage<Done> release() {
+        public CompletionStage<Void> release() {
             caller.release();
             return news.released().minimalCompletionStage();
         }
@@ -196,11 +205,11 @@ public final class Locks implements AutoCloseable {
      * request is withdrawn, and a grant that was on its way is released. So it is if all stages that depend on it are
      * given up; if the lock was granted before, their functions still run.
      *
-     * @param patience as in {@link LockTable.Acquire}
-     * @throws IllegalArgumentException if {@code key} or {@code patience} are not permitted there
+     * @param timeout as in {@link LockTable.Acquire}
+     * @throws IllegalArgumentException if {@code key} or {@code timeout} are not permitted there
      */
-    public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration patience) {
-        return table.acquire(keys.resolve(key), mode, patience, false);
+    public CompletionStage<Attempt> acquire(final String key, final Mode mode, final Duration timeout) {
+        return table.acquire(keys.resolve(key), mode, timeout, false);
     }
 
     /**
@@ -229,13 +238,13 @@ public final class Locks implements AutoCloseable {
      *
      * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
      */
-    public Attempt tryLock(final String key, final Mode mode, final Duration patience) throws InterruptedException {
-        return awaitAttempt(keys.resolve(key), mode, patience);
+    public Attempt tryLock(final String key, final Mode mode, final Duration timeout) throws InterruptedException {
+        return awaitAttempt(keys.resolve(key), mode, timeout);
     }
 
-    private Attempt awaitAttempt(final String key, final Mode mode, final Duration patience)
+    private Attempt awaitAttempt(final String key, final Mode mode, final Duration timeout)
             throws InterruptedException {
-        final CompletableFuture<Attempt> attempt = table.acquireBlocking(key, mode, patience);
+        final CompletableFuture<Attempt> attempt = table.acquireBlocking(key, mode, timeout);
         try {
             return attempt.get();
         } catch (final InterruptedException e) {
@@ -248,12 +257,7 @@ public final class Locks implements AutoCloseable {
         }
     }
 
-    /** The lock of this key as one of the JDK, which a thread owns and may enter again. */
-    public FencedLock reentrantLock(final String key) {
-        return readWriteLock(key).writeLock();
-    }
-
-    /** The same, with a read lock that threads on any nodes share. */
+    /** The lock of this key as one of the JDK, which a thread owns and may enter again. Readers share it. */
     public FencedReadWriteLock readWriteLock(final String key) {
         return ofThreads.readWriteLock(key);
     }

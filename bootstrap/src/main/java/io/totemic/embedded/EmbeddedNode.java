@@ -12,6 +12,7 @@ import io.totemic.client.Coordinator;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.ReplicatedQueue;
@@ -19,7 +20,9 @@ import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
 import io.totemic.topic.ReplicatedTopic;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.CompletionStage;
 
 /**
  * A running node with an actor system of its own.
@@ -66,7 +69,6 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
         return new NodeBuilder(clusterName);
     }
 
-    /** The lock of this key; the short form of {@code locks().reentrantLock(key)}. */
     @Override
     public FencedLock lock(final String key) {
         return coordinator.lock(key);
@@ -75,6 +77,11 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
         return coordinator.readWriteLock(key);
+    }
+
+    @Override
+    public CompletionStage<Locks.Attempt> acquire(final String key, final Mode mode, final Duration timeout) {
+        return coordinator.acquire(key, mode, timeout);
     }
 
     /** The lock table that all such nodes have. */

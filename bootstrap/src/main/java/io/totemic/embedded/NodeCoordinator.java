@@ -15,6 +15,7 @@ import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockEngine;
+import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
@@ -27,9 +28,11 @@ import io.totemic.spi.NodeServices;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
 import io.totemic.topic.TopicStore;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The {@link Coordinator} of a node that runs in an {@link EmbeddedNode} or in a simulation. */
@@ -56,12 +59,17 @@ public final class NodeCoordinator implements Coordinator {
 
     @Override
     public FencedLock lock(final String key) {
-        return locks.reentrantLock(key);
+        return locks.readWriteLock(key).writeLock();
     }
 
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
         return locks.readWriteLock(key);
+    }
+
+    @Override
+    public CompletionStage<Locks.Attempt> acquire(final String key, final Mode mode, final Duration timeout) {
+        return locks.acquire(key, mode, timeout);
     }
 
     String resolve(final String name) {

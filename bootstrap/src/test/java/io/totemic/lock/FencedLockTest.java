@@ -37,7 +37,7 @@ final class FencedLockTest {
     @Test
     void shouldThrowInsteadOfCallingALockOfAClosedTableTaken() {
         final Locks locks = Locks.open(node.totemic(), "closed");
-        final FencedLock lock = locks.reentrantLock("a");
+        final FencedLock lock = locks.readWriteLock("a").writeLock();
         lock.lock();
 
         locks.close();

@@ -92,7 +92,7 @@ final class ClientLocks extends ThreadLocks {
 
     private void admit(final LeasedLock lock) {
         if (isClosed) {
-            refuseForGood(lock, TotemicClient.CLOSED);
+            refuseAsClosed(lock);
             return;
         }
         if (Math.max(byId.size(), waiting.size()) >= Limits.LOCKS_IN_SESSION_MAX) {
@@ -271,6 +271,11 @@ final class ClientLocks extends ThreadLocks {
         end(lock, new Refused(why, false));
     }
 
+    private void refuseAsClosed(final LeasedLock lock) {
+        lock.refusal = LockTable.Reason.NOT_SERVING;
+        refuseForGood(lock, TotemicClient.CLOSED);
+    }
+
     private void refuseForGood(final LeasedLock lock, final String why) {
         end(lock, new Refused(why, true));
     }
@@ -443,7 +448,7 @@ final class ClientLocks extends ThreadLocks {
 
     void close() {
         isClosed = true;
-        List.copyOf(waiting).forEach(lock -> refuseForGood(lock, TotemicClient.CLOSED));
+        List.copyOf(waiting).forEach(this::refuseAsClosed);
         byId.values().forEach(lock -> lock.retire(TotemicClient.CLOSED));
     }
 }

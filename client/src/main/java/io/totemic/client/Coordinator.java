@@ -9,9 +9,13 @@ import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
+import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
 import io.totemic.queue.WorkQueue;
 import io.totemic.topic.Topic;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 
 /**
  * The locks, elections, maps, queues and topics of a cluster. A service class that takes this interface runs on an
@@ -25,6 +29,17 @@ public interface Coordinator extends AutoCloseable {
 
     /** The same lock, with a read lock that any threads share. */
     FencedReadWriteLock readWriteLock(String key);
+
+    /**
+     * Requests the same lock without blocking, for a holder that is no thread. Completes with {@link Locks.Held} or
+     * {@link Locks.NotHeld}, also after {@link #close}. Giving the future up withdraws the request. It fails, with
+     * {@code IllegalStateException}, only if the cluster will never grant this lock to this client, as when its token
+     * has no right to it.
+     *
+     * @param timeout how long to wait for other holders and for quorum; null to wait as long as necessary
+     * @throws IllegalArgumentException if the key is empty or too long, or the timeout is negative
+     */
+    CompletionStage<Locks.Attempt> acquire(String key, Mode mode, Duration timeout);
 
     /**
      * The durable map of this name. Later calls return the same object, until it is closed.

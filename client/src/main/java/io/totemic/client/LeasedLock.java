@@ -39,7 +39,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     /** Completes when the lock may have passed on. */
     final CompletableFuture<Void> revoked = new CompletableFuture<>();
 
-    /** Why the lock was not granted. It is set before {@link #outcome} completes with a refusal. */
+    /** Why the lock was not granted; null if this client may not have it. Set before {@link #outcome} completes. */
     volatile LockTable.Reason refusal;
 
     // Used only by the loop.
@@ -185,7 +185,8 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         return loop.nowNs() - endNs < 0;
     }
 
-    Duration remaining() {
+    @Override
+    public Duration remaining() {
         return Duration.ofNanos(isHeld() ? Math.max(0, untilNs - loop.nowNs()) : 0);
     }
 

@@ -10,7 +10,6 @@ import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
-import io.totemic.async.Grant;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.LimitCall;
@@ -25,6 +24,7 @@ import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.Leader;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.MapStore;
@@ -49,7 +49,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -238,71 +237,12 @@ public final class TotemicClient implements Coordinator {
         return locks.readWriteLock(key);
     }
 
-    /**
-     * Requests a lock without blocking. Completes with nothing if the lock was not granted in time, and fails with
-     * {@code IllegalStateException} if it never will be. Cancelling the future withdraws the request. An empty
-     * result does not mean that somebody else has the lock; {@link #attempt} tells that.
-     *
-     * @param wait how long to wait for other holders; null to wait as long as necessary
-     */
-    public CompletionStage<Optional<HeldLock>> acquire(final String key, final Mode mode, final Duration wait) {
-        return request(key, mode, wait, result -> {
-            if (wait == null && result instanceof Acquisition.NotGranted refused) {
-                throw neverGranted(key, refused.explanation());
-            }
-            return result instanceof HeldLock held ? Optional.of(held) : Optional.empty();
-        });
-    }
-
-    private static IllegalStateException neverGranted(final String key, final String why) {
-        return new IllegalStateException("lock " + key + " cannot be granted: " + why);
-    }
-
-    /** Like {@link #acquire}, but says why a lock was not granted, also if it had no limit for its wait. */
-    public CompletionStage<Acquisition> attempt(final String key, final Mode mode, final Duration wait) {
-        return request(key, mode, wait, result -> result);
-    }
-
-    private <T> CompletionStage<T> request(
-            final String given, final Mode mode, final Duration wait, final Function<Acquisition, T> result) {
-        final String key = prefix.resolve(given);
-        ThreadLocks.check(key, wait);
-        final LeasedLock.Wish wish = new LeasedLock.Wish(key, null, Objects.requireNonNull(mode, "mode"), wait);
-        final Executor callbacks = loop.transport.callbacks();
-        final Grant<T> reply = new Grant<>(dropped -> {
-            if ((dropped instanceof Optional<?> maybe ? maybe.orElse(null) : dropped) instanceof HeldLock held
-                    && held.key().equals(prefix.fullNameOf(key))) {
-                held.close();
-            }
-        });
-        loop.run(() -> {
-            final LeasedLock lock = locks.request(wish);
-            final HeldLock held = new HeldLock(prefix.fullNameOf(key), lock, callbacks);
-            reply.onAbandoned(lock::release);
-            final var unused = lock.outcome.thenAcceptAsync(
-                    outcome -> {
-                        try {
-                            if (!reply.deliver(result.apply(acquisitionOf(outcome, lock, held)))) {
-                                lock.release();
-                            }
-                        } catch (final IllegalStateException never) {
-                            reply.fail(never);
-                        }
-                    },
-                    callbacks);
-        });
-        return reply;
-    }
-
-    private static Acquisition acquisitionOf(
-            final ThreadLocks.Outcome outcome, final LeasedLock lock, final HeldLock held) {
-        if (!(outcome instanceof ThreadLocks.Refused refused)) {
-            return held;
-        }
-        if (refused.isFinal()) {
-            throw neverGranted(lock.key(), refused.explanation());
-        }
-        return new Acquisition.NotGranted(lock.refusal, refused.explanation());
+    @Override
+    public CompletionStage<Locks.Attempt> acquire(final String key, final Mode mode, final Duration timeout) {
+        final LeasedLock.Wish wish =
+                new LeasedLock.Wish(prefix.resolve(key), null, Objects.requireNonNull(mode, "mode"), timeout);
+        ThreadLocks.check(wish.key(), timeout);
+        return LockAttempt.make(loop, locks, wish, prefix.fullNameOf(wish.key()));
     }
 
     @Override

@@ -5,7 +5,6 @@
 package io.totemic.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -15,10 +14,11 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,19 +30,19 @@ final class ClientLocksTest {
     private final PlayedNode node = new PlayedNode(Call.VERSION);
     private final TotemicClient client = TotemicClient.over(node);
 
-    private HeldLock lock() {
+    private Locks.Held lock() {
         node.answers = call -> call instanceof LockCall.Acquire acquire
                 ? new Answer.Lock(acquire.id(), Answer.LockState.GRANTED, new Place(1, 1), 1_000, null)
                 : new Answer.Done();
         node.runFor(Duration.ofMillis(100));
         final var granted = client.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
         node.runFor(Duration.ofMillis(100));
-        return granted.getNow(Optional.empty()).orElseThrow();
+        return (Locks.Held) Objects.requireNonNull(granted.getNow(null));
     }
 
     @Test
     void shouldCountALeaseFromItsRequest() {
-        final HeldLock held = lock();
+        final Locks.Held held = lock();
         final var suspended = held.whenSuspended();
         // The request was sent 90 ms ago, after the attachment, and answered 10 ms later.
         assertThat(held.remaining()).isEqualTo(Duration.ofMillis(910));
@@ -66,7 +66,7 @@ final class ClientLocksTest {
     @Test
     void shouldCloseItsSessionInsteadOfReleasingALockWhoseWriteIsStuck() {
         node.isStuck = MapCall.Write.class::isInstance;
-        final HeldLock held = lock();
+        final Locks.Held held = lock();
         client.map("stock", String.class, String.class).put("a", "b");
         node.runFor(Duration.ofMillis(100));
 
@@ -81,7 +81,7 @@ final class ClientLocksTest {
 
     @Test
     void shouldReleaseALockOnlyAtTheTimeoutOfAWriteWhoseConnectionHasBroken() {
-        final HeldLock held = lock();
+        final Locks.Held held = lock();
         node.answers = call -> call instanceof MapCall.Write ? null : new Answer.Done();
         client.map("stock", String.class, String.class).put("a", "b");
 
@@ -100,7 +100,7 @@ final class ClientLocksTest {
 
     @Test
     void shouldKeepItsSessionOpenUntilTheHolderHasLetGo() {
-        final HeldLock held = lock();
+        final Locks.Held held = lock();
         client.closeAsync();
         node.runFor(Duration.ofSeconds(2));
         assertThat(node.received(SessionCall.CloseSession.class)).isEmpty();
@@ -117,25 +117,22 @@ final class ClientLocksTest {
                 ? new Answer.Lock(acquire.id(), Answer.LockState.valueOf(reason.name()), null, 0, "in these words")
                 : new Answer.Done();
 
-        final var attempt = client.attempt("a", Mode.EXCLUSIVE, Duration.ZERO);
-        final var acquired = client.acquire("a", Mode.EXCLUSIVE, Duration.ZERO);
+        final var attempt = client.acquire("a", Mode.EXCLUSIVE, Duration.ZERO);
         node.runFor(Duration.ofSeconds(1));
 
-        assertThat(attempt).isCompletedWithValue(new Acquisition.NotGranted(reason, "in these words"));
-        assertThat(acquired).isCompletedWithValue(Optional.empty());
+        assertThat(attempt).isCompletedWithValue(new Locks.NotHeld(reason, "in these words"));
+        assertThat(attempt.toCompletableFuture().join()).asString().contains("in these words");
     }
 
     @Test
-    void shouldFailOnlyAcquireIfAnUnlimitedWaitFindsNoRoom() {
+    void shouldEndAnUnlimitedWaitThatFindsNoRoom() {
         node.answers =
                 call -> call instanceof LockCall.Acquire ? Refusal.TOO_MANY_LOCKS.because("no") : new Answer.Done();
 
-        final var attempt = client.attempt("a", Mode.EXCLUSIVE, null);
-        final var acquired = client.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture();
+        final var attempt = client.acquire("a", Mode.EXCLUSIVE, null);
         node.runFor(Duration.ofSeconds(1));
 
-        assertThat(attempt).isCompletedWithValue(new Acquisition.NotGranted(LockTable.Reason.FULL, "no"));
-        assertThatThrownBy(() -> acquired.getNow(null)).hasCauseInstanceOf(IllegalStateException.class);
+        assertThat(attempt).isCompletedWithValue(new Locks.NotHeld(LockTable.Reason.FULL, "no"));
     }
 
     @ParameterizedTest
@@ -143,11 +140,10 @@ final class ClientLocksTest {
     void shouldNotCallALockBusyThatTheNodeDoesNotRequest(final Refusal code, final LockTable.Reason reason) {
         node.answers = call -> call instanceof LockCall.Acquire ? code.because("no") : new Answer.Done();
 
-        final var attempt = client.attempt("a", Mode.EXCLUSIVE, Duration.ZERO);
+        final var attempt = client.acquire("a", Mode.EXCLUSIVE, Duration.ZERO);
         node.runFor(Duration.ofSeconds(10));
 
-        assertThat(attempt)
-                .isCompletedWithValueMatching(result -> ((Acquisition.NotGranted) result).reason() == reason);
+        assertThat(attempt).isCompletedWithValueMatching(result -> ((Locks.NotHeld) result).reason() == reason);
     }
 
     /** Each lease ends two seconds before the next one arrives. */
@@ -172,7 +168,7 @@ final class ClientLocksTest {
 
     @Test
     void shouldKeepALockWhoseLeasesLapseBecauseTheNodeIsOverloaded() {
-        final HeldLock held = lock();
+        final Locks.Held held = lock();
         final var lost = held.whenLost();
         node.overloaded = true;
 

@@ -14,9 +14,10 @@ import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.TopicCall;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,10 +42,10 @@ final class ExitHookTest {
         node.runFor(A_MOMENT);
     }
 
-    private HeldLock lock() {
-        final CompletionStage<Optional<HeldLock>> lock = client.acquire("stock", LockTable.Mode.EXCLUSIVE, null);
+    private Locks.Held lock() {
+        final CompletionStage<Locks.Attempt> lock = client.acquire("stock", LockTable.Mode.EXCLUSIVE, null);
         node.runFor(A_MOMENT);
-        return lock.toCompletableFuture().getNow(Optional.empty()).orElseThrow();
+        return (Locks.Held) Objects.requireNonNull(lock.toCompletableFuture().getNow(null));
     }
 
     private CompletionStage<?> publish() {
@@ -72,7 +73,7 @@ final class ExitHookTest {
 
     @Test
     void shouldWaitForAHolder() {
-        final HeldLock lock = lock();
+        final Locks.Held lock = lock();
         final CompletableFuture<Void> exit = client.exitHook.onExit();
         node.runFor(A_MOMENT);
         assertThat(exit).isNotDone();
@@ -86,7 +87,7 @@ final class ExitHookTest {
 
     @Test
     void shouldTakeNoLockFromAHolderThatGoesOn() {
-        final HeldLock lock = lock();
+        final Locks.Held lock = lock();
 
         final CompletableFuture<Void> exit = client.exitHook.onExit();
         node.runFor(Duration.ofSeconds(2));

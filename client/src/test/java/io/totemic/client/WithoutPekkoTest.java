@@ -21,6 +21,7 @@ import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockLostException;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.SharedMap;
@@ -184,10 +185,9 @@ final class WithoutPekkoTest {
                     elected.complete(token);
                 }
             });
-            client.acquire("b", Mode.SHARED, null)
-                    .toCompletableFuture()
-                    .get()
-                    .orElseThrow()
+            ((Locks.Held) client.acquire("b", Mode.SHARED, null)
+                            .toCompletableFuture()
+                            .get())
                     .close();
 
             assertThat(elected.get()).isEqualTo(PLACE);

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The contract of the JDK's locks, on a real node and on its client. */
+/** The contract of locks, with and without blocking, on a real node and on its client. */
 @Tag("full")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @SuppressWarnings("LockNotBeforeTry") // the order of locking and unlocking is what is tested
@@ -195,6 +196,66 @@ final class LockContractTest {
             NodeLosses.revoke(grant);
         } else {
             Losses.revoke(grant);
+        }
+    }
+
+    @ParameterizedTest(autoCloseArguments = false)
+    @MethodSource("subjects")
+    void shouldAcquireWithoutBlocking(final Coordinator subject) {
+        final String key = "acquired";
+        final Locks.Held first = held(subject.acquire(key, Mode.EXCLUSIVE, null).toCompletableFuture());
+        assertThat(first.key()).isEqualTo(key);
+        assertThat(first.isHeld()).isTrue();
+        assertThat(first.trouble()).isEmpty();
+        for (final Coordinator rival : subjects()) {
+            assertThat(rival.lock(key).tryLock()).isFalse();
+            assertThat(rival.acquire(key, Mode.SHARED, Duration.ZERO)
+                            .toCompletableFuture()
+                            .join())
+                    .isInstanceOfSatisfying(Locks.NotHeld.class, refused -> {
+                        assertThat(refused.reason()).isEqualTo(LockTable.Reason.BUSY);
+                        assertThat(refused.explanation()).contains("others hold the lock");
+                    });
+        }
+        subject.acquire(key, Mode.EXCLUSIVE, null).toCompletableFuture().cancel(false);
+        final var next = subject.acquire(key, Mode.EXCLUSIVE, null).toCompletableFuture();
+
+        first.release().toCompletableFuture().join();
+
+        assertThat(first.isHeld()).isFalse();
+        try (Locks.Held second = held(next)) {
+            assertThat(second.token()).isGreaterThan(first.token());
+            final var reader = request(key, Mode.SHARED);
+            second.downgrade();
+            held(reader).close();
+            assertThat(second.isHeld()).isTrue();
+        }
+        assertThat(first.whenLost().toCompletableFuture()).isNotDone();
+        assertThatThrownBy(() -> subject.acquire("", Mode.SHARED, null)).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldEndWhatWasAcquiredWhenItIsClosed(final boolean isClient, @TempDir final Path directory)
+            throws Exception {
+        final ClientSite site = new ClientSite(directory);
+        try (EmbeddedNode own = site.node) {
+            final Coordinator subject = isClient ? site.client().connect() : own;
+            final Locks.Held held =
+                    held(subject.acquire("a", Mode.EXCLUSIVE, null).toCompletableFuture());
+            final var waiting = subject.acquire("a", Mode.EXCLUSIVE, null);
+            final var trouble = held.whenLost().thenApply(lost -> {
+                held.close();
+                return held.trouble();
+            });
+
+            subject.close();
+
+            assertThat(trouble.toCompletableFuture().join()).get().asString().contains("closed");
+            for (final var request : List.of(waiting, subject.acquire("b", Mode.SHARED, null))) {
+                assertThat(request.toCompletableFuture().join())
+                        .isEqualTo(new Locks.NotHeld(LockTable.Reason.NOT_SERVING, ""));
+            }
         }
     }
 

@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.waits.Waits;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -267,10 +267,9 @@ final class LimitedTokensTest {
         final String next = "the-next-token-for-the-shop";
         final Path file = site.secret("shop", "# a copy of the node's line\n" + SHOP + " name=shop write=shop/");
         try (TotemicClient client = site.client().tokenFile(file).connect()) {
-            final HeldLock held = client.acquire("shop/stock", Mode.EXCLUSIVE, null)
+            final Locks.Held held = (Locks.Held) client.acquire("shop/stock", Mode.EXCLUSIVE, null)
                     .toCompletableFuture()
-                    .get()
-                    .orElseThrow();
+                    .get();
             assertThatThrownBy(client.lock("billing/stock")::lock)
                     .hasMessageContainingAll("shop", "billing/stock", "write=");
 

@@ -5,15 +5,14 @@
 package io.totemic.daemon.shell;
 
 import io.totemic.async.Deadline;
-import io.totemic.client.Acquisition;
 import io.totemic.client.ClientBuilder;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.daemon.process.DurationConverter;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.supervise.Guard;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
@@ -138,16 +137,16 @@ public final class LockCommand implements Callable<Integer> {
         try (TotemicClient client = builder.connect()) {
             // A signal during the wait withdraws the request, which would otherwise delay those behind it.
             Runtime.getRuntime().addShutdownHook(new Thread(client::close, "totemic-signal"));
-            final Acquisition result = client.attempt(name, isShared ? Mode.SHARED : Mode.EXCLUSIVE, patience())
+            final Locks.Attempt result = client.acquire(name, isShared ? Mode.SHARED : Mode.EXCLUSIVE, patience())
                     .toCompletableFuture()
                     .get();
-            if (result instanceof Acquisition.NotGranted refusal) {
+            if (result instanceof Locks.NotHeld refusal) {
                 return refusal.reason() == LockTable.Reason.BUSY
                         ? conflictStatus
                         : fail(UNAVAILABLE, "lock " + name + " cannot be granted: " + refusal.explanation());
             }
 
-            final HeldLock lock = (HeldLock) result;
+            final Locks.Held lock = (Locks.Held) result;
             final Deadline earliestEnd = Deadline.after(Objects.requireNonNullElse(atLeast, Duration.ZERO));
             final OptionalInt status = run.run(lock, grace);
             if (!run.isGone()) {

@@ -5,12 +5,12 @@
 package io.totemic.daemon.shell;
 
 import io.totemic.async.Deadline;
-import io.totemic.client.HeldLock;
 import io.totemic.daemon.supervise.Caller;
 import io.totemic.daemon.supervise.Child;
 import io.totemic.daemon.supervise.Guard;
 import io.totemic.daemon.supervise.PassedSignal;
 import io.totemic.daemon.supervise.ProcessTree;
+import io.totemic.lock.Locks;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,7 +59,7 @@ final class LockedRun {
     }
 
     /** The status of the command, once all its processes have ended; empty if they had to be stopped. */
-    OptionalInt run(final HeldLock lock, final Duration grace) throws IOException, InterruptedException {
+    OptionalInt run(final Locks.Held lock, final Duration grace) throws IOException, InterruptedException {
         final Future<?> suspended = lock.whenSuspended().toCompletableFuture();
         final Supplier<Duration> lease = () -> suspended.isDone() ? Duration.ZERO : lock.remaining();
         try {
@@ -83,7 +83,8 @@ final class LockedRun {
     }
 
     /** Empty if the lease has ended first. */
-    private synchronized Optional<Child> start(final HeldLock lock, final Supplier<Duration> lease) throws IOException {
+    private synchronized Optional<Child> start(final Locks.Held lock, final Supplier<Duration> lease)
+            throws IOException {
         final Caller holder = caller.with("TOTEMIC_FENCING_TOKEN", lock.token().toSortableString())
                 .with(guard.mark(), "1");
         if (!guard.renew(lease, LOSS_GRACE)) {

@@ -7,9 +7,8 @@ package io.totemic.daemon.shell;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.Acquisition;
-import io.totemic.client.HeldLock;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.spi.NodeServices;
 import io.totemic.waits.Waits;
 import java.io.IOException;
@@ -73,17 +72,16 @@ final class LockCommandTest {
                 .isZero();
     }
 
-    private static HeldLock acquire(final String key, final Mode mode, final int waitS) {
-        return shell.client
+    private static Locks.Held acquire(final String key, final Mode mode, final int waitS) {
+        return (Locks.Held) shell.client
                 .acquire(key, mode, Duration.ofSeconds(waitS))
                 .toCompletableFuture()
-                .join()
-                .orElseThrow();
+                .join();
     }
 
     @Test
     void shouldPassOnTokenStreamsAndStatusAndRelease() throws Exception {
-        final HeldLock before = acquire("a", Mode.EXCLUSIVE, 30);
+        final Locks.Held before = acquire("a", Mode.EXCLUSIVE, 30);
         before.close();
         final Shell.Result result = Shell.finish(
                 shell.start("lock a -- sh -c", "sleep 3; printf $TOTEMIC_FENCING_TOKEN; cat >&2; exit 7"), "input");
@@ -107,14 +105,14 @@ final class LockCommandTest {
     void shouldNotReportAConflictForAFreeLockThatHasNoRoom(@TempDir final Path directory) throws Exception {
         try (Shell own = new Shell(directory)) {
             NodeServices.of(own.keeper.totemic()).budget().limitTo(64 * 1024);
-            Acquisition filler;
+            Locks.Attempt filler;
             int key = 0;
             do {
                 filler = own.client
-                        .attempt("filler " + key++, Mode.EXCLUSIVE, Duration.ofSeconds(30))
+                        .acquire("filler " + key++, Mode.EXCLUSIVE, Duration.ofSeconds(30))
                         .toCompletableFuture()
                         .join();
-            } while (filler instanceof HeldLock);
+            } while (filler instanceof Locks.Held);
 
             final Shell.Result result = own.run("lock -n -E 0 nightly-report -- echo ran");
 

@@ -313,7 +313,7 @@ final class ContractTest {
         assertThatThrownBy(() -> map.get("a").toCompletableFuture().getNow(null))
                 .hasMessageContaining("NOT_READY: too many");
         assertThat(locks.acquire("a", Mode.SHARED, null))
-                .isCompletedWithValue(new Locks.NotHeld(LockTable.Reason.FULL));
+                .isCompletedWithValue(new Locks.NotHeld(LockTable.Reason.FULL, ""));
     }
 
     @Test

@@ -10,7 +10,6 @@ import io.totemic.Group;
 import io.totemic.PayloadCodec;
 import io.totemic.Totemic;
 import io.totemic.calls.Callbacks;
-import io.totemic.lock.DistributedLock;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
@@ -57,7 +56,6 @@ import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
 import org.apache.pekko.stream.javadsl.Sink;
 
 /** Each public type as an application uses it, for {@link ContractTest}. */
-@SuppressWarnings("deprecation") // the single lock must keep working
 enum PublicService {
     GROUP {
         @Override
@@ -205,7 +203,7 @@ enum PublicService {
             final Locks locks = Locks.open(node, "blocking");
             closing.add(locks::close);
             final Map<String, Long> map = map(node, "viewed", closing).asMap();
-            final FencedLock lock = locks.reentrantLock("a");
+            final FencedLock lock = locks.readWriteLock("a").writeLock();
             return code -> {
                 final CompletableFuture<Long> used = new CompletableFuture<>();
                 final Thread thread = new Thread(() -> {
@@ -227,25 +225,6 @@ enum PublicService {
                     return null;
                 });
                 return used;
-            };
-        }
-    },
-    DISTRIBUTED_LOCK {
-        @Override
-        Use open(final Totemic node, final List<Runnable> closing) {
-            final ActorRef<DistributedLock.Command> lock = node.spawn(DistributedLock.create(node, "lock"), "lock");
-            return code -> {
-                final CompletableFuture<ActorRef<DistributedLock.Event>> owner = new CompletableFuture<>();
-                return PublicService.<DistributedLock.Event>inActor(
-                        node,
-                        () -> {
-                            lock.tell(new DistributedLock.Release(owner.join()));
-                            code.run();
-                        },
-                        self -> {
-                            owner.complete(self);
-                            lock.tell(new DistributedLock.Acquire(self));
-                        });
             };
         }
     },

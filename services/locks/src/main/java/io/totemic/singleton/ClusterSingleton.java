@@ -5,9 +5,10 @@
 package io.totemic.singleton;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.DistributedLock;
-import io.totemic.lock.engine.LockType;
+import io.totemic.lock.engine.SingletonLock;
+import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
+import io.totemic.replicated.Role;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
@@ -19,7 +20,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * Runs an actor on one node of the cluster, in the part with quorum, and on another node when that one is lost. Spawn
  * this actor under the same name on each node that may run the instance.
  *
- * <p>The instance runs on the node that has the {@link DistributedLock} of that name. It continues while other nodes
+ * <p>The instance runs on the node that has the lock of that singleton. It continues while other nodes
  * come, leave or crash. When its node loses the ring or quorum, the instance is stopped. If the node turns out to still
  * have the lock, a new instance is started there, so an instance must keep elsewhere what it cannot lose. A node that
  * leaves stops its instance first and lets another node start the next one; so does a node whose singleton receives
@@ -27,7 +28,7 @@ import org.apache.pekko.actor.typed.Behavior;
  * ends without notice, and the others wait as for one that is cut off.
  *
  * <b>Never two at once.</b> In the order of events, this always holds. By the clock, it holds as long as no node is
- * delayed by more than a fixed margin; {@link DistributedLock} explains the two bounds, and which part of them
+ * delayed by more than a fixed margin; {@link io.totemic.lock.LockTable} explains the bounds, and which part of them
  * is the takeover delay. Whatever an instance does outside the cluster should carry its token, which makes it safe
  * whatever pauses occur. Each instance has a greater token than all before it, also on the same node.
  *
@@ -68,7 +69,16 @@ public final class ClusterSingleton {
      * @param lock what this node knows of the lock: on which node the instance runs, or will run after the hand-over
      *     delay; if on none, the reason
      */
-    public record Status(boolean isRunning, Place token, long droppedMessages, DistributedLock.State lock) {}
+    public record Status(boolean isRunning, Place token, long droppedMessages, Lock lock) {}
+
+    /**
+     * What a node knows of the lock of a singleton.
+     *
+     * @param role the rest is up to date only while this is {@link Role#SERVING}
+     * @param holder the node that holds the lock, or will hold it after the takeover delay; null if none requests it
+     * @param waiting number of requests that wait after that one
+     */
+    public record Lock(Role role, NodeId holder, int waiting) {}
 
     /** The singleton actor of a node, with the takeover delay that follows from the node's settings. */
     public static <M> Behavior<Command<M>> create(
@@ -79,7 +89,7 @@ public final class ClusterSingleton {
     /** Like {@link #create(TotemicNode, String, Supplier)}, for instances that need the token of their grant. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node, final String name, final Function<Place, Behavior<M>> instance) {
-        return SingletonActor.create(node, name, LockType.ofSingleton(node, name, Optional.empty()), instance);
+        return SingletonActor.create(node, name, SingletonLock.create(node, name, Optional.empty()), instance);
     }
 
     /** Like {@link #create(TotemicNode, String, Function)}, with another takeover delay. */
@@ -89,6 +99,6 @@ public final class ClusterSingleton {
             final Duration handOverDelay,
             final Function<Place, Behavior<M>> instance) {
         return SingletonActor.create(
-                node, name, LockType.ofSingleton(node, name, Optional.of(handOverDelay)), instance);
+                node, name, SingletonLock.create(node, name, Optional.of(handOverDelay)), instance);
     }
 }

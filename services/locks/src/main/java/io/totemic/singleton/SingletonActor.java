@@ -7,8 +7,7 @@ package io.totemic.singleton;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.WholeSteps;
-import io.totemic.lock.DistributedLock;
-import io.totemic.lock.engine.LockType;
+import io.totemic.lock.engine.SingletonLock;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.QuorumLease;
@@ -58,8 +57,8 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     private static final Logger SINGLETON = NodeLoggers.get("totemic.SINGLETON");
 
     private final String name;
-    private final ActorRef<DistributedLock.Command> lock;
-    private final ActorRef<DistributedLock.Event> owner;
+    private final ActorRef<SingletonLock.Command> lock;
+    private final ActorRef<SingletonLock.Event> owner;
     private final Function<Place, Behavior<M>> behavior;
     private final CompletableFuture<QuorumLease> lease;
     private final Instance<Place> core = new Instance<>();
@@ -67,7 +66,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     private ActorRef<M> instance;
     private Place token = Place.NONE;
     private long droppedMessages;
-    private DistributedLock.State lockState = new DistributedLock.State(Role.SUSPENDED, null, 0);
+    private ClusterSingleton.Lock lockState = new ClusterSingleton.Lock(Role.SUSPENDED, null, 0);
     private final NodeUsers.User user;
     private boolean isAwaited;
     private boolean isDepartureOver;
@@ -78,7 +77,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
     static <M> Behavior<Command<M>> create(
             final TotemicNode node,
             final String name,
-            final Behavior<DistributedLock.Command> lock,
+            final Behavior<SingletonLock.Command> lock,
             final Function<Place, Behavior<M>> instance) {
         return WholeSteps.only(Behaviors.setup(context -> new SingletonActor<>(context, node, name, lock, instance)));
     }
@@ -87,7 +86,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
             final ActorContext<Command<M>> context,
             final TotemicNode node,
             final String name,
-            final Behavior<DistributedLock.Command> lock,
+            final Behavior<SingletonLock.Command> lock,
             final Function<Place, Behavior<M>> behavior) {
         super(context);
         this.name = name;
@@ -97,10 +96,10 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         this.lock = node.services().spawn(lock, "totemic-singleton-lock");
         // The instance must not run without its lock: this actor stops when the lock actor stops.
         context.watch(this.lock);
-        owner = context.messageAdapter(DistributedLock.Event.class, LockReceived::new);
+        owner = context.messageAdapter(SingletonLock.Event.class, LockReceived::new);
         this.lock.tell(
-                new DistributedLock.Subscribe(context.messageAdapter(DistributedLock.State.class, LockChanged::new)));
-        this.lock.tell(new DistributedLock.Acquire(owner));
+                new SingletonLock.Subscribe(context.messageAdapter(SingletonLock.State.class, LockChanged::new)));
+        this.lock.tell(new SingletonLock.Acquire(owner));
         final ActorRef<Command<M>> self = context.getSelf();
         final Runnable leave = () -> self.tell(new NodeLeaving<>());
         user = NodeServices.of(node).users().add(leave, leave);
@@ -124,7 +123,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
 
     private Behavior<Command<M>> onEnd() {
         getContext().unwatch(lock);
-        lock.tell(LockType.stopAfter(Optional.ofNullable(instance)));
+        lock.tell(SingletonLock.stopAfter(Optional.ofNullable(instance)));
         user.close();
         return this;
     }
@@ -135,7 +134,8 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         } else if (message instanceof LockReceived<M> received) {
             onLock(received.event());
         } else if (message instanceof LockChanged<M> changed) {
-            lockState = changed.state();
+            final SingletonLock.State state = changed.state();
+            lockState = new ClusterSingleton.Lock(state.role(), state.holder(), state.waiting());
         } else if (message instanceof InstanceEnded<M>) {
             instance = null;
             core.onEnded(effects);
@@ -151,7 +151,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         } else if (message instanceof DepartureOver<M>) {
             isDepartureOver = true;
         } else if (message instanceof InLineAgain<M>) {
-            lock.tell(new DistributedLock.Acquire(owner));
+            lock.tell(new SingletonLock.Acquire(owner));
         } else if (message instanceof GetStatus<M> get) {
             get.replyTo().tell(new Status(core.isRunning(), token, droppedMessages, lockState));
         }
@@ -170,14 +170,14 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         }
     }
 
-    private void onLock(final DistributedLock.Event event) {
-        if (event instanceof DistributedLock.Granted granted) {
+    private void onLock(final SingletonLock.Event event) {
+        if (event instanceof SingletonLock.Granted granted) {
             core.onGranted(granted.token(), effects);
-        } else if (event instanceof DistributedLock.Suspended) {
+        } else if (event instanceof SingletonLock.Suspended) {
             core.onSuspended(effects);
-        } else if (event instanceof DistributedLock.Lost) {
+        } else if (event instanceof SingletonLock.Lost) {
             core.onLost(effects);
-        } else if (event instanceof DistributedLock.Released) {
+        } else if (event instanceof SingletonLock.Released) {
             core.onReleased(effects);
         }
     }
@@ -196,11 +196,11 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
             SINGLETON.info("{}: stops on this node", name);
             getContext().stop(instance);
         } else if (effect instanceof InstanceEffect.Acquire<Place>) {
-            lock.tell(new DistributedLock.Acquire(owner));
+            lock.tell(new SingletonLock.Acquire(owner));
         } else if (effect instanceof InstanceEffect.AcquireLater<Place>) {
             getContext().scheduleOnce(IN_LINE_AGAIN_AFTER, getContext().getSelf(), new InLineAgain<>());
         } else if (effect instanceof InstanceEffect.Release<Place>) {
-            lock.tell(new DistributedLock.Release(owner));
+            lock.tell(new SingletonLock.Release(owner));
         } else if (effect instanceof InstanceEffect.End<Place>) {
             isOutOfLine = true;
             isOver = !isNodeLeaving;

@@ -4,14 +4,14 @@
  */
 package io.totemic.singleton;
 
-import io.totemic.lock.DistributedLock;
+import io.totemic.lock.engine.SingletonLock;
 
 /** The messages that the actor of a singleton receives from its own parts and from its node. */
 sealed interface SingletonSignal<M> extends ClusterSingleton.Command<M> {
 
-    record LockChanged<M>(DistributedLock.State state) implements SingletonSignal<M> {}
+    record LockChanged<M>(SingletonLock.State state) implements SingletonSignal<M> {}
 
-    record LockReceived<M>(DistributedLock.Event event) implements SingletonSignal<M> {}
+    record LockReceived<M>(SingletonLock.Event event) implements SingletonSignal<M> {}
 
     record InstanceEnded<M>() implements SingletonSignal<M> {}
 

@@ -39,9 +39,9 @@ final class ClusterLockTest {
         final List<Locks> tables = IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> Locks.open(cluster.node(id).totemic(), "new"))
                 .toList();
-        final FencedLock lock = tables.get(0).reentrantLock("a");
+        final FencedLock lock = tables.get(0).readWriteLock("a").writeLock();
         assertThat(lock.tryLock(1, TimeUnit.MILLISECONDS)).isTrue();
-        assertThat(tables.get(1).reentrantLock("a").tryLock()).isFalse();
+        assertThat(tables.get(1).readWriteLock("a").writeLock().tryLock()).isFalse();
         lock.unlock();
     }
 

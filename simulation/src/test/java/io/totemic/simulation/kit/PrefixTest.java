@@ -99,12 +99,12 @@ final class PrefixTest {
 
             assertThat(held.key()).isEqualTo(client.lock(key).key()).isIn("shop/tea", "../rates");
             assertThat(cluster.await(client.acquire(key, EXCLUSIVE, Duration.ZERO), A_WHILE))
-                    .isEmpty();
+                    .isInstanceOf(Locks.NotHeld.class);
             assertThat(cluster.await(client.acquire(held.key(), EXCLUSIVE, Duration.ZERO), A_WHILE))
-                    .isEmpty();
+                    .isInstanceOf(Locks.NotHeld.class);
         }
         assertThat(cluster.await(client.acquire("../tea", EXCLUSIVE, A_WHILE), A_WHILE))
-                .isPresent();
+                .isInstanceOf(Locks.Held.class);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> LockTable.create(cluster.totemic(1), LockEngine.DEFAULT_TABLE))
                 .withMessageContaining("use Locks.open");
@@ -118,8 +118,8 @@ final class PrefixTest {
         final SharedMap<String, Long> ofClient = cluster.client().totemic().map("stock", String.class, Long.class);
 
         for (final String key : List.of("tea", "../rates")) {
-            final var former = cluster.await(cluster.client().totemic().acquire(key, EXCLUSIVE, null), A_WHILE)
-                    .orElseThrow();
+            final var former =
+                    (Locks.Held) cluster.await(cluster.client().totemic().acquire(key, EXCLUSIVE, null), A_WHILE);
             cluster.await(ofClient.fencedBy(key, former.token()).put(key, 10L), A_WHILE);
             former.close();
             cluster.await(

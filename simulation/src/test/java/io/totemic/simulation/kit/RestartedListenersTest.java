@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
-import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.engine.SingletonLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.members.Members;
@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -255,22 +256,21 @@ final class RestartedListenersTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // released programs use the single lock
     void shouldGrantALockAgainThatIsRequestedRightAfterItsRelease() {
         THREE.check(cluster -> {
             cluster.start().awaitOneRing();
             final ActorRef<LockTable.Command> table =
                     cluster.spawn(1, "table", node -> LockTable.create(node, "tools"));
-            final ActorRef<DistributedLock.Command> lock =
-                    cluster.spawn(1, "lock", node -> DistributedLock.create(node, "saw"));
+            final ActorRef<SingletonLock.Command> lock =
+                    cluster.spawn(1, "lock", node -> SingletonLock.create(node, "saw", Optional.empty()));
             final Probe<LockTable.Event> ofTable = cluster.probe(LockTable.Event.class);
-            final Probe<DistributedLock.Event> ofLock = cluster.probe(DistributedLock.Event.class);
+            final Probe<SingletonLock.Event> ofLock = cluster.probe(SingletonLock.Event.class);
 
             for (int round = 0; round < 2; round++) {
                 table.tell(new LockTable.Release("saw", ofTable.ref()));
                 table.tell(new LockTable.Acquire("saw", LockTable.Mode.EXCLUSIVE, ofTable.ref()));
-                lock.tell(new DistributedLock.Release(ofLock.ref()));
-                lock.tell(new DistributedLock.Acquire(ofLock.ref()));
+                lock.tell(new SingletonLock.Release(ofLock.ref()));
+                lock.tell(new SingletonLock.Acquire(ofLock.ref()));
                 cluster.runFor(Duration.ofSeconds(15));
             }
 

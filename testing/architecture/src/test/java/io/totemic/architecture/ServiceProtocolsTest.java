@@ -28,7 +28,7 @@ final class ServiceProtocolsTest {
     @CsvSource(delimiter = '|', textBlock = """
         map        | ReplicatedMap$Command          | engine.MapActor
         lock       | LockTable$Command              | engine.LockTableActor
-        lock       | DistributedLock$Command        | engine.LockActor
+        lock       | engine.SingletonLock$Command   | engine.LockActor
         singleton  | ClusterSingleton$Command       | SingletonActor
         queue      | engine.QueueSignal             | engine.QueueActor engine.LocalConsumers engine.GuestConsumers
         roles      | RolesSignal                    | RolesActor Participation

@@ -24,13 +24,6 @@ import java.util.stream.Stream;
  */
 public final class LockRequests {
 
-    /** The token with which a holder goes on after a suspension in which nobody else has held the lock. */
-    public enum Resumption {
-        SAME_TOKEN,
-        /** A fence then refuses whatever is left of the work from before the suspension. */
-        GREATER_TOKEN
-    }
-
     private enum Stage {
         /** The owner has not been notified of a grant. */
         WAITING,
@@ -50,7 +43,6 @@ public final class LockRequests {
         private boolean isAsking;
     }
 
-    private final Resumption resumption;
     private final TreeMap<Long, LockRequest> requests = new TreeMap<>();
     private GroupMember self;
     private LockState state = LockState.FREE;
@@ -59,10 +51,6 @@ public final class LockRequests {
     private boolean isSettled;
     private boolean isLeaving;
     private long numbers;
-
-    public LockRequests(final Resumption resumption) {
-        this.resumption = resumption;
-    }
 
     /** Adds a request for the lock. Returns the number of the request. */
     public long onAcquire(final Effects<LockEffect> out) {
@@ -218,10 +206,9 @@ public final class LockRequests {
         }
     }
 
+    /** The holder goes on with a greater token, so that a fence refuses what is left of its earlier work. */
     private void resume(final long number, final LockRequest request, final Effects<LockEffect> out) {
-        if (resumption == Resumption.SAME_TOKEN) {
-            hold(number, request, state.token(), out);
-        } else if (compared.compareTo(request.token) > 0) {
+        if (compared.compareTo(request.token) > 0) {
             // The owner held the lock at this place, so the next holder is granted it at a later one.
             hold(number, request, compared, out);
         } else {

@@ -22,6 +22,7 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.Absences;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,9 +48,9 @@ final class Caller implements LockGrant, LockEngine.News {
         }
     }
 
-    private final CompletableFuture<Done> lost = new CompletableFuture<>();
-    private final CompletableFuture<Done> suspended = new CompletableFuture<>();
-    private final CompletableFuture<Done> released = new CompletableFuture<>();
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final CompletableFuture<Void> suspended = new CompletableFuture<>();
+    private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final CompletableFuture<Mode> wanted = new CompletableFuture<>();
 
     // For threads that block. The table completes these itself, so they carry no callbacks of the application.
@@ -69,6 +70,7 @@ final class Caller implements LockGrant, LockEngine.News {
     private volatile Place token;
     private volatile HeldLocks.Term term;
     private volatile boolean isDowngrading;
+    private volatile boolean wasSuspended;
 
     /** Null unless the lock is granted. */
     private volatile Tenure tenure;
@@ -132,6 +134,11 @@ final class Caller implements LockGrant, LockEngine.News {
     }
 
     @Override
+    public Optional<String> trouble() {
+        return isLost || wasSuspended ? Optional.of(TROUBLE_ON_NODE) : Optional.empty();
+    }
+
+    @Override
     public void onChange(final Runnable action) {
         onChange = action;
     }
@@ -166,17 +173,17 @@ final class Caller implements LockGrant, LockEngine.News {
     }
 
     @Override
-    public CompletableFuture<Done> lost() {
+    public CompletableFuture<Void> lost() {
         return watched(lost);
     }
 
     @Override
-    public CompletableFuture<Done> suspended() {
+    public CompletableFuture<Void> suspended() {
         return watched(suspended);
     }
 
     @Override
-    public CompletableFuture<Done> released() {
+    public CompletableFuture<Void> released() {
         return watched(released);
     }
 
@@ -244,15 +251,16 @@ final class Caller implements LockGrant, LockEngine.News {
         } else if (event instanceof LockTable.Wanted waiting) {
             complete(wanted, waiting.mode());
         } else if (event instanceof LockTable.Suspended) {
+            wasSuspended = true;
             tenure = null;
             onDowngradeOver();
-            complete(suspended, Done.getInstance());
+            complete(suspended, null);
         } else {
             if (event instanceof LockTable.Lost) {
                 revoke();
             }
             over.complete(Done.getInstance());
-            complete(released, Done.getInstance());
+            complete(released, null);
         }
         onChange.run();
     }
@@ -278,8 +286,8 @@ final class Caller implements LockGrant, LockEngine.News {
     void revoke() {
         tenure = null;
         isLost = true;
-        complete(suspended, Done.getInstance());
-        complete(lost, Done.getInstance());
+        complete(suspended, null);
+        complete(lost, null);
         onChange.run();
     }
 

@@ -6,19 +6,8 @@ package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.calls.WholeSteps;
-import io.totemic.lock.DistributedLock;
-import io.totemic.lock.DistributedLock.Acquire;
-import io.totemic.lock.DistributedLock.Command;
-import io.totemic.lock.DistributedLock.Event;
-import io.totemic.lock.DistributedLock.Granted;
-import io.totemic.lock.DistributedLock.Lost;
-import io.totemic.lock.DistributedLock.Release;
-import io.totemic.lock.DistributedLock.Released;
-import io.totemic.lock.DistributedLock.State;
-import io.totemic.lock.DistributedLock.Suspended;
 import io.totemic.lock.core.LockEffect;
 import io.totemic.lock.core.LockRequests;
-import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.lock.core.LockState;
 import io.totemic.lock.engine.LockSignal.ClientEnded;
 import io.totemic.lock.engine.LockSignal.Compare;
@@ -26,6 +15,15 @@ import io.totemic.lock.engine.LockSignal.ForReplica;
 import io.totemic.lock.engine.LockSignal.Leaving;
 import io.totemic.lock.engine.LockSignal.Receipt;
 import io.totemic.lock.engine.LockSignal.StopAfter;
+import io.totemic.lock.engine.SingletonLock.Acquire;
+import io.totemic.lock.engine.SingletonLock.Command;
+import io.totemic.lock.engine.SingletonLock.Event;
+import io.totemic.lock.engine.SingletonLock.Granted;
+import io.totemic.lock.engine.SingletonLock.Lost;
+import io.totemic.lock.engine.SingletonLock.Release;
+import io.totemic.lock.engine.SingletonLock.Released;
+import io.totemic.lock.engine.SingletonLock.State;
+import io.totemic.lock.engine.SingletonLock.Suspended;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.Place;
@@ -76,10 +74,9 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
     private final ShownTokens shownTokens;
     private boolean hasEnded;
 
-    static Behavior<Command> create(
-            final TotemicNode node, final String name, final Duration delay, final Resumption resumption) {
-        return WholeSteps.only(Behaviors.setup(context ->
-                Behaviors.withTimers(timers -> new LockActor(context, timers, node, name, delay, resumption))));
+    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
+        return WholeSteps.only(Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new LockActor(context, timers, node, name, delay))));
     }
 
     private LockActor(
@@ -87,12 +84,11 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
             final TimerScheduler<Command> timers,
             final TotemicNode node,
             final String name,
-            final Duration delay,
-            final Resumption resumption) {
+            final Duration delay) {
         super(context);
         this.name = name;
         this.timers = timers;
-        requests = new LockRequests(resumption);
+        requests = new LockRequests();
         shownTokens = new ShownTokens(NodeServices.of(node).resources().fencingTokens());
 
         final var codecs = ReplicationSettings.ofInMemory(LockMachine.CHANGES, LockMachine.STATES);
@@ -124,14 +120,14 @@ final class LockActor extends AbstractBehavior<Command> implements LockEffect.Ha
                 })
                 .onSignal(PostStop.class, signal -> end())
                 .onSignal(PreRestart.class, signal -> {
-                    subscribers.forEach(each -> getContext().getSelf().tell(new DistributedLock.Subscribe(each)));
+                    subscribers.forEach(each -> getContext().getSelf().tell(new SingletonLock.Subscribe(each)));
                     return end();
                 })
                 .onMessage(ForReplica.class, m -> {
                     replica.on(m.signal());
                     return applied();
                 })
-                .onMessage(DistributedLock.Subscribe.class, m -> {
+                .onMessage(SingletonLock.Subscribe.class, m -> {
                     subscribers.add(m.subscriber());
                     getContext().watchWith(m.subscriber(), new ClientEnded(m.subscriber()));
                     m.subscriber().tell(known);

@@ -4,14 +4,13 @@
  */
 package io.totemic.lock.engine;
 
-import io.totemic.lock.DistributedLock;
 import io.totemic.lock.core.LockState;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The messages that the actor of a single lock receives from its own parts and from its node. */
-sealed interface LockSignal extends DistributedLock.Internal {
+sealed interface LockSignal extends SingletonLock.Internal {
 
     record ClientEnded(ActorRef<?> client) implements LockSignal {}
 

@@ -8,11 +8,9 @@ import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.Candidate;
-import io.totemic.lock.DistributedLock;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
-import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
@@ -26,7 +24,7 @@ import org.apache.pekko.actor.typed.Behavior;
 /** Lock tables, as the rest of a node knows them. */
 public final class LockType implements StateType, LockEngine {
 
-    /** The locks of {@link DistributedLock}, of which each has a group of its own. */
+    /** Locks of which each has a group of its own: those of singletons, and any that programs on 0.6 have. */
     public static final StateKind SINGLES = StateKind.of("lock");
 
     public static final StateKind SINGLETONS = new StateKind("singleton", "singleton", SINGLES.groupOf("singleton/"));
@@ -35,26 +33,6 @@ public final class LockType implements StateType, LockEngine {
     public Behavior<LockTable.Command> table(
             final TotemicNode node, final String name, final Optional<Duration> delay) {
         return LockTableActor.create(node, name, delay.map(RingWatch::checked).orElse(null));
-    }
-
-    @Override
-    public Behavior<DistributedLock.Command> single(
-            final TotemicNode node, final String name, final Optional<Duration> delay) {
-        return LockActor.create(
-                node,
-                node.services().resolve(SINGLES::groupOf, name),
-                delay.map(RingWatch::checked).orElse(null),
-                Resumption.SAME_TOKEN);
-    }
-
-    /** The lock of a singleton. The futures of a stopped instance go on, so the next instance needs a greater token. */
-    public static Behavior<DistributedLock.Command> ofSingleton(
-            final TotemicNode node, final String name, final Optional<Duration> delay) {
-        return LockActor.create(
-                node,
-                SINGLES.nameOf(SINGLETONS.groupOf(node.services().resolve(SINGLETONS::groupOf, name))),
-                delay.map(RingWatch::checked).orElse(null),
-                Resumption.GREATER_TOKEN);
     }
 
     @Override
@@ -70,11 +48,6 @@ public final class LockType implements StateType, LockEngine {
     /** The methods of a table for an actor of {@link #table}, so that histories can call one table in both ways. */
     public static Locks handleOf(final ActorRef<LockTable.Command> table) {
         return new Locks(new TableCalls(table, () -> {}, NamePrefix.NONE), NamePrefix.NONE, false);
-    }
-
-    /** Stops the lock of this node, but not before this actor has stopped. */
-    public static DistributedLock.Command stopAfter(final Optional<ActorRef<?>> user) {
-        return new LockSignal.StopAfter(user);
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.totemic.lock.core.LockEffect.TellGranted;
 import io.totemic.lock.core.LockEffect.TellLost;
 import io.totemic.lock.core.LockEffect.TellReleased;
 import io.totemic.lock.core.LockEffect.TellSuspended;
-import io.totemic.lock.core.LockRequests.Resumption;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -28,7 +27,7 @@ final class LockRequestsTest {
     private static final Place TOKEN = new Place(1, 5);
 
     private final Effects<LockEffect> effects = new Effects<>();
-    private LockRequests requests = new LockRequests(Resumption.SAME_TOKEN);
+    private final LockRequests requests = new LockRequests();
     private LockState held;
     private long request;
 
@@ -87,14 +86,12 @@ final class LockRequestsTest {
         requests.onSuspended(effects);
         expect();
 
-        requests.onState(held, Place.NONE, SELF, effects);
-        expect(new TellGranted(request, TOKEN));
+        requests.onState(held, new Place(1, 6), SELF, effects);
+        expect(new TellGranted(request, new Place(1, 6)));
     }
 
     @Test
-    void shouldGoOnWithThePlaceOfTheLastChangeIfItNeedsAGreaterToken() {
-        requests = new LockRequests(Resumption.GREATER_TOKEN);
-        acquire();
+    void shouldGoOnWithThePlaceOfTheLastChangeAsAGreaterToken() {
         grant();
         requests.onSuspended(effects);
         effects.clear();

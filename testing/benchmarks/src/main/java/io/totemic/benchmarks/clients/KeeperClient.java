@@ -4,9 +4,9 @@
  */
 package io.totemic.benchmarks.clients;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
 import io.totemic.map.Write;
 import io.totemic.systemtests.clients.Credentials;
@@ -37,10 +37,9 @@ final class KeeperClient implements MeasuredClient {
 
     @Override
     public void lockAndUnlock() {
-        final HeldLock lock = client.acquire("bench", Mode.EXCLUSIVE, TIMEOUT)
+        final Locks.Held lock = (Locks.Held) client.acquire("bench", Mode.EXCLUSIVE, TIMEOUT)
                 .toCompletableFuture()
-                .join()
-                .orElseThrow();
+                .join();
         lock.release().toCompletableFuture().join();
     }
 

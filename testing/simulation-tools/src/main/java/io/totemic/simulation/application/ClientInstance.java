@@ -7,6 +7,7 @@ package io.totemic.simulation.application;
 import io.totemic.PayloadCodec;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
 import io.totemic.protocol.NodeId;
 import io.totemic.queue.WorkQueue;
@@ -55,8 +56,9 @@ final class ClientInstance extends Instance {
     CompletionStage<Optional<Grant>> acquire(final String key, final Duration patience) {
         return client.totemic()
                 .acquire(spell(key), Mode.EXCLUSIVE, patience)
-                .thenApply(granted ->
-                        granted.map(held -> new Grant(held.token(), held::isHeld, held.whenLost(), held::close)))
+                .thenApply(attempt -> attempt instanceof Locks.Held held
+                        ? Optional.of(new Grant(held.token(), held::isHeld, held.whenLost(), held::close))
+                        : Optional.<Grant>empty())
                 .exceptionallyCompose(failure -> isRefusedByLoneNode(failure)
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(failure));

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation.application;
 
-import io.totemic.client.HeldLock;
 import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Lifetime;
 import io.totemic.map.SharedMap;
 import io.totemic.queue.Redelivery;
@@ -39,8 +39,8 @@ final class Residents {
     private final Stage stage;
     private final SimulatedClient owner;
     private final SimulatedClient heir;
-    private final HeldLock lock;
-    private final CompletableFuture<Optional<HeldLock>> inheritance;
+    private final Locks.Held lock;
+    private final CompletableFuture<Locks.Attempt> inheritance;
     private final List<String> losses = new ArrayList<>();
     private final List<Runnable> finalChecks = new ArrayList<>();
     private final List<String> confirmed = new ArrayList<>();
@@ -78,14 +78,11 @@ final class Residents {
         stage.findings().count("episodes with residents");
         owner = connect();
         heir = connect();
-        lock = stage.resultOf(owner.totemic().acquire(NAME, Mode.EXCLUSIVE, null))
-                .orElseThrow();
+        lock = (Locks.Held) stage.resultOf(owner.totemic().acquire(NAME, Mode.EXCLUSIVE, null));
         lock.whenLost().thenRun(() -> lose("its lock, because " + lock.trouble().orElse("")));
         inheritance = heir.totemic().acquire(NAME, Mode.EXCLUSIVE, null).toCompletableFuture();
         // The calls of a client are made in order, so the heir is in line when this one is answered.
-        stage.resultOf(heir.totemic().acquire(NAME + " of the heir", Mode.EXCLUSIVE, null))
-                .orElseThrow()
-                .close();
+        ((Locks.Held) stage.resultOf(heir.totemic().acquire(NAME + " of the heir", Mode.EXCLUSIVE, null))).close();
         // Only keepers hold every state, and a state that no other node has cannot outlive the client's node.
         if (stage.setup().hasOnlyKeepers()) {
             final String name = NAME + " " + stage.now().toMillis();
@@ -203,7 +200,7 @@ final class Residents {
         stage.runFor(Duration.ofMillis(500));
         lock.close();
         await(inheritance::isDone, "the client that was first in line does not get the lock");
-        inheritance.join().orElseThrow().close();
+        ((Locks.Held) inheritance.join()).close();
         Stream.of(owner, heir, latecomer)
                 .map(client -> client.totemic().closeAsync())
                 .toList()

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.lock.engine.ProxyLock;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
@@ -176,7 +176,7 @@ final class ClientHistory implements History {
     /** The node wakes up to a session that seems to have run out, although its client goes on elsewhere. */
     private void outlastNodeOf(final ClientProcess holder) {
         final NodeId node = holder.client.node().orElseThrow();
-        final HeldLock lock = holder.holding().orElseThrow().lock();
+        final Locks.Held lock = holder.holding().orElseThrow().lock();
         final Duration pause = Duration.ofMillis(CLIENT_PAUSE_MAX_MS);
         count("faults: long pauses of the nodes of holders");
         holder.holdFor(pause.plus(CALM));
@@ -270,8 +270,7 @@ final class ClientHistory implements History {
         final TotemicClient last =
                 cluster.runFor(Limits.SESSION_TIMEOUT.plusSeconds(3)).client().totemic();
         for (int key = 0; key < ClientProcess.LOCKS; key++) {
-            if (cluster.await(last.acquire("lock " + key, Mode.EXCLUSIVE, CALM), LAST)
-                    .isEmpty()) {
+            if (cluster.await(last.acquire("lock " + key, Mode.EXCLUSIVE, CALM), LAST) instanceof Locks.NotHeld) {
                 mistake("Free: lock " + key + " is taken although all its clients are gone");
             }
         }

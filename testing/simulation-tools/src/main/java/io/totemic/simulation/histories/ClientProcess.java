@@ -4,9 +4,9 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.client.HeldLock;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.SharedMap;
@@ -39,7 +39,7 @@ final class ClientProcess {
     /** Longer than a session lasts, so that a lock is lost while it is in use. */
     private static final int LONG_HOLD_MAX_MS = 14_000;
 
-    record Holding(HeldLock lock, Mode mode, Duration until) {}
+    record Holding(Locks.Held lock, Mode mode, Duration until) {}
 
     final SimulatedClient client;
     final Election election;
@@ -137,14 +137,14 @@ final class ClientProcess {
                 client.totemic().acquire("lock " + random.nextInt(LOCKS), mode, Duration.ofSeconds(random.nextInt(8))));
         request.whenComplete((granted, failure) -> {
             isRequesting = false;
-            if (failure == null && granted.isPresent()) {
+            if (granted instanceof Locks.Held held) {
                 history.count("grants");
                 holding = new Holding(
-                        granted.get(),
+                        held,
                         mode,
                         cluster.now()
                                 .plusMillis(random.nextInt(random.nextInt(10) == 0 ? LONG_HOLD_MAX_MS : HOLD_MAX_MS)));
-                granted.get().whenLost().thenRun(() -> history.count("locks lost"));
+                held.whenLost().thenRun(() -> history.count("locks lost"));
             }
         });
         if (random.nextInt(10) == 0) {

@@ -5,7 +5,7 @@
 package io.totemic.simulation.histories;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.DistributedLock;
+import io.totemic.lock.engine.SingletonLock;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.ClusterSettings;
@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -31,7 +32,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * restarted in no time. The checker {@code LeaseExclusion} judges the leases. Besides, a lock must not be granted while
  * its last holder, who is slow to stop, still acts.
  */
-@SuppressWarnings("deprecation") // the single lock must keep working
 final class LeaseHistory implements History {
 
     private static final List<Integer> TOKENS_MS = List.of(400, 1000, 2500);
@@ -202,18 +202,19 @@ final class LeaseHistory implements History {
         cluster.host(node.value()).edit(new ClusterSettings(cluster.all().size(), keys, false).cluster());
     }
 
-    private Behavior<DistributedLock.Event> holder(final TotemicNode node) {
+    private Behavior<SingletonLock.Event> holder(final TotemicNode node) {
         return Behaviors.setup(context -> {
-            final ActorRef<DistributedLock.Command> lock = context.spawn(DistributedLock.create(node, "it"), "lock");
-            lock.tell(new DistributedLock.Acquire(context.getSelf()));
+            final ActorRef<SingletonLock.Command> lock =
+                    context.spawn(SingletonLock.create(node, "it", Optional.empty()), "lock");
+            lock.tell(new SingletonLock.Acquire(context.getSelf()));
             return Behaviors.receiveMessage(event -> {
-                if (event instanceof DistributedLock.Granted) {
+                if (event instanceof SingletonLock.Granted) {
                     onGranted(node.self());
                 } else if (holders.remove(node.self())) {
                     actingUntil.put(node.self(), cluster.now().plus(STOPPING));
                 }
-                if (event instanceof DistributedLock.Lost) {
-                    lock.tell(new DistributedLock.Acquire(context.getSelf()));
+                if (event instanceof SingletonLock.Lost) {
+                    lock.tell(new SingletonLock.Acquire(context.getSelf()));
                 }
                 return Behaviors.same();
             });

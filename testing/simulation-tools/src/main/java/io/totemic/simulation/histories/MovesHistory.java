@@ -4,7 +4,6 @@
  */
 package io.totemic.simulation.histories;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -15,6 +14,7 @@ import io.totemic.clientprotocol.StateName;
 import io.totemic.config.SystemConfig;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.MapStore;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
@@ -66,7 +66,7 @@ final class MovesHistory implements History {
     private final Map<NodeId, Gateway> gateways = new TreeMap<>();
 
     private TotemicClient rival;
-    private CompletableFuture<Optional<HeldLock>> successor = new CompletableFuture<>();
+    private CompletableFuture<Locks.Attempt> successor = new CompletableFuture<>();
     private NodeId host;
     private String session;
     private long epoch = 1;
@@ -104,7 +104,7 @@ final class MovesHistory implements History {
         host = cluster.all().get(random.nextInt(cluster.all().size()));
         rival = cluster.client(Limits.SESSION_TIMEOUT_MAX, other().value()).totemic();
         await(rival.map(MAP.name(), String.class, Long.class).put("first", 0L));
-        await(rival.acquire(KEY, Mode.EXCLUSIVE, null)).orElseThrow().close();
+        ((Locks.Held) await(rival.acquire(KEY, Mode.EXCLUSIVE, null))).close();
         cluster.every(STEP, () -> {
             if (successor.isDone() && cluster.now().compareTo(leasedUntil) < 0) {
                 mistakes.add("Exclusion: a lock has passed on during a lease");

@@ -6,12 +6,12 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.HeldLock;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.gateway.Gateway;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.SimulatedClient;
@@ -55,10 +55,10 @@ final class DismissedClientsTest {
         return Stream.generate(() -> cluster.client(nodes)).limit(size).toList();
     }
 
-    private static List<HeldLock> locksOf(final SimulatedCluster cluster, final List<SimulatedClient> crowd) {
+    private static List<Locks.Held> locksOf(final SimulatedCluster cluster, final List<SimulatedClient> crowd) {
         return IntStream.range(0, crowd.size())
                 .mapToObj(number -> crowd.get(number).totemic().acquire("lock " + number, Mode.EXCLUSIVE, null))
-                .map(request -> cluster.await(request, A_WHILE).orElseThrow())
+                .map(request -> (Locks.Held) cluster.await(request, A_WHILE))
                 .toList();
     }
 
@@ -73,7 +73,7 @@ final class DismissedClientsTest {
     void shouldServeACrowdUntilAnotherNodeTakesIt(final SimulatedCluster cluster) {
         start(cluster);
         final List<SimulatedClient> crowd = crowdOf(cluster, 70, 1, 2);
-        final List<HeldLock> locks = locksOf(cluster, crowd);
+        final List<Locks.Held> locks = locksOf(cluster, crowd);
         final var map = crowd.get(0).totemic().map("it", String.class, String.class);
         cluster.await(map.put("a", "before"), A_WHILE);
         cluster.kill(2).runFor(Duration.ofSeconds(3));
@@ -96,7 +96,7 @@ final class DismissedClientsTest {
     void shouldMakeEachWriteOnceWhileItsClientIsSentAway(final SimulatedCluster cluster) {
         start(cluster);
         final List<SimulatedClient> crowd = crowdOf(cluster, 34, 1, 2, 3);
-        final List<HeldLock> locks = locksOf(cluster, crowd);
+        final List<Locks.Held> locks = locksOf(cluster, crowd);
         final var queue = crowd.get(5).delay(Duration.ofMillis(100)).totemic().queue("jobs", Integer.class);
         final List<Integer> handled = new ArrayList<>();
         queue.consume(4, job -> handled.add(job.value()));
@@ -111,6 +111,6 @@ final class DismissedClientsTest {
         cluster.leave(1).runFor(Duration.ofSeconds(6));
 
         assertThat(handled).hasSize(40).doesNotHaveDuplicates();
-        assertThat(locks).allMatch(HeldLock::isHeld);
+        assertThat(locks).allMatch(Locks.Held::isHeld);
     }
 }

@@ -7,12 +7,12 @@ package io.totemic.simulation.clients;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Election;
 import io.totemic.lock.Leader;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.NotDoneException;
@@ -65,10 +65,10 @@ final class LastingSessionTest {
         return cluster.await(stage, A_WHILE);
     }
 
-    private static CompletableFuture<HeldLock> request(final SimulatedClient client) {
+    private static CompletableFuture<Locks.Held> request(final SimulatedClient client) {
         return client.totemic()
                 .acquire("a", Mode.EXCLUSIVE, null)
-                .thenApply(Optional::orElseThrow)
+                .thenApply(Locks.Held.class::cast)
                 .toCompletableFuture();
     }
 
@@ -103,7 +103,7 @@ final class LastingSessionTest {
         final SimulatedClient client = cluster.client(1, 2, 3);
         final Election election = lead(client);
         final Optional<Place> term = election.token();
-        final HeldLock held = await(request(client));
+        final Locks.Held held = await(request(client));
         final Place entry = await(mapOf(client).put("here", "", Lifetime.EPHEMERAL));
         final Set<Optional<Place>> terms = new HashSet<>();
         cluster.every(STEP, () -> terms.add(election.token()));
@@ -120,8 +120,8 @@ final class LastingSessionTest {
             totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
     void shouldKeepThePlacesInLine(final SimulatedCluster given) {
         start(given);
-        final HeldLock held = await(request(cluster.client(1, 2, 3)));
-        final List<CompletableFuture<HeldLock>> line = new ArrayList<>();
+        final Locks.Held held = await(request(cluster.client(1, 2, 3)));
+        final List<CompletableFuture<Locks.Held>> line = new ArrayList<>();
         for (int first = 3; first >= 1; first--) {
             line.add(request(cluster.client(first, first % 3 + 1, (first + 1) % 3 + 1)));
             cluster.runFor(SOON);
@@ -192,7 +192,7 @@ final class LastingSessionTest {
         start(given);
         final SimulatedClient client = cluster.client(1, 2, 3);
         await(mapOf(client).put("first", ""));
-        final HeldLock held = await(request(client));
+        final Locks.Held held = await(request(client));
         cluster.pause(client.node().orElseThrow().value(), Duration.ofSeconds(5));
         final CompletionStage<Place> write = mapOf(client).put("of another thread", "");
 
@@ -255,7 +255,7 @@ final class LastingSessionTest {
     void shouldOutlastAStallOfThreeSeconds(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(1, 2, 3);
-        final HeldLock held = await(request(client));
+        final Locks.Held held = await(request(client));
 
         for (int stall = 0; stall < 5; stall++) {
             cluster.runFor(Duration.ofMillis(3_000 + cluster.random().nextInt(500)));
@@ -278,7 +278,7 @@ final class LastingSessionTest {
         for (final Duration timeout : List.of(Duration.ofSeconds(3), Duration.ofSeconds(40))) {
             final SimulatedClient client = cluster.client(timeout, 1, 2, 3);
             await(request(client));
-            final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+            final CompletableFuture<Locks.Held> successor = request(cluster.client(2));
 
             client.kill();
 
@@ -298,7 +298,7 @@ final class LastingSessionTest {
         final SimulatedClient other = cluster.client(2);
         await(request(client));
         await(mapOf(client).put("here", "", Lifetime.EPHEMERAL));
-        final CompletableFuture<HeldLock> successor = request(other);
+        final CompletableFuture<Locks.Held> successor = request(other);
 
         client.kill();
         cluster.kill(1).runFor(Duration.ofSeconds(9));
@@ -315,8 +315,8 @@ final class LastingSessionTest {
     void shouldPassOnTheLockOfASlowClientThatNeverReleasesIt(final SimulatedCluster given) {
         start(given);
         final SimulatedClient slow = cluster.client(1, 2, 3);
-        final HeldLock held = await(request(slow));
-        final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+        final Locks.Held held = await(request(slow));
+        final CompletableFuture<Locks.Held> successor = request(cluster.client(2));
 
         slow.delay(Duration.ofSeconds(3));
         cluster.await(held.whenLost(), Duration.ofMinutes(1));
@@ -437,7 +437,7 @@ final class LastingSessionTest {
     void shouldOutwaitTheLeaseOfASessionThatAnOperatorEnds(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(1, 2, 3);
-        final HeldLock held = await(request(client));
+        final Locks.Held held = await(request(client));
         final NodeServices elsewhere = NodeServices.of(cluster.totemic(2));
         final long key = elsewhere
                 .registry()
@@ -445,7 +445,7 @@ final class LastingSessionTest {
                 .get(StateName.LOCKS.group())
                 .get(0)
                 .key();
-        final CompletableFuture<HeldLock> successor = request(cluster.client(3));
+        final CompletableFuture<Locks.Held> successor = request(cluster.client(3));
         final CompletableFuture<Boolean> wasStillHeld = successor.thenApply(any -> held.isHeld());
         final var revoke = new GuestRequest.Revoke(key, new CompletableFuture<>());
         client.cutOff();
@@ -551,7 +551,7 @@ final class LastingSessionTest {
         final SimulatedClient client = cluster.client(1, 2, 3);
         final SimulatedClient other = cluster.client(2);
         await(mapOf(client).put("a", "first"));
-        final HeldLock held = await(request(client));
+        final Locks.Held held = await(request(client));
         client.cutOff();
         cluster.runFor(Duration.ofSeconds(2));
         final CompletionStage<Place> late = mapOf(client).put("a", "late");
@@ -647,7 +647,7 @@ final class LastingSessionTest {
         start(given);
         final SimulatedClient client = cluster.client(1);
         await(request(client));
-        final CompletableFuture<HeldLock> successor = request(cluster.client(2));
+        final CompletableFuture<Locks.Held> successor = request(cluster.client(2));
         client.kill();
         cluster.runFor(Duration.ofMillis(9_500));
 
@@ -666,15 +666,15 @@ final class LastingSessionTest {
             totem = {"token: 3000", "token_coefficient: 650", "totemic.silence: 900"})
     void shouldEndTheRequestOfAClientThatClosesWhileTheRingChanges(final SimulatedCluster given) {
         start(given);
-        final HeldLock held = await(request(cluster.client(2)));
+        final Locks.Held held = await(request(cluster.client(2)));
         final SimulatedClient waiter = cluster.client(Duration.ofMinutes(1), 1);
-        final CompletableFuture<HeldLock> unused = request(waiter);
+        final CompletableFuture<Locks.Held> unused = request(waiter);
         cluster.runFor(SOON).kill(3).runFor(Duration.ofMillis(10 * (cluster.seed() % 4)));
 
         waiter.totemic().closeAsync();
         cluster.runFor(Duration.ofSeconds(3));
         held.close();
-        final CompletableFuture<HeldLock> next = request(cluster.client(2));
+        final CompletableFuture<Locks.Held> next = request(cluster.client(2));
         cluster.runFor(Duration.ofSeconds(3));
 
         assertThat(next).isCompleted();

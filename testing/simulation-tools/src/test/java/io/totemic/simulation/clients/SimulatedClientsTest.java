@@ -6,7 +6,6 @@ package io.totemic.simulation.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.HeldLock;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Limits;
@@ -76,8 +75,8 @@ final class SimulatedClientsTest {
         return client.totemic().map("it", String.class, String.class);
     }
 
-    private HeldLock lock(final SimulatedClient client) {
-        return await(client.totemic().acquire("a", Mode.EXCLUSIVE, null)).orElseThrow();
+    private Locks.Held lock(final SimulatedClient client) {
+        return (Locks.Held) await(client.totemic().acquire("a", Mode.EXCLUSIVE, null));
     }
 
     private CompletableFuture<Locks.Attempt> successor() {
@@ -88,7 +87,7 @@ final class SimulatedClientsTest {
     void shouldNotFreeTheLockOfALivingClientByALastWill(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(2);
-        final HeldLock held = lock(client);
+        final Locks.Held held = lock(client);
         final var successor = successor();
 
         client.cutOff();
@@ -104,7 +103,7 @@ final class SimulatedClientsTest {
     void shouldKeepItsLockThroughTheEndOfAnotherNodeAndAShortPause(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(2, 3);
-        final HeldLock held = lock(client);
+        final Locks.Held held = lock(client);
         final var successor = successor();
 
         cluster.kill(3).runFor(A_WHILE);
@@ -241,7 +240,7 @@ final class SimulatedClientsTest {
     void shouldLearnOfAChangeWhoseHeartbeatWasLost(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(2);
-        final HeldLock held = lock(client);
+        final Locks.Held held = lock(client);
         final List<String> told = new ArrayList<>();
         mapOf(client).watch("a", entry -> told.add(entry.map(Entry::value).orElse("none")));
         cluster.runFor(SOON);
@@ -260,7 +259,7 @@ final class SimulatedClientsTest {
     void shouldOutwaitALeaseThatAllNodesHaveForgotten(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(2);
-        final HeldLock held = lock(client);
+        final Locks.Held held = lock(client);
 
         client.cutOff();
         cluster.kill(1, 2, 3).start(1, 2, 3).awaitOneRing();

@@ -6,7 +6,6 @@ package io.totemic.simulation.guarded;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
@@ -145,8 +144,8 @@ final class EndOfTermTest {
             final SimulatedClient client = cluster.client(1, 2, 3);
             final WorkQueue<String> mails = client.totemic().queue("mails", String.class);
             cluster.await(mails.put("first"), LONG);
-            final HeldLock lock = cluster.await(client.totemic().acquire(NAME, LockTable.Mode.EXCLUSIVE, null), LONG)
-                    .orElseThrow();
+            final Locks.Held lock =
+                    (Locks.Held) cluster.await(client.totemic().acquire(NAME, LockTable.Mode.EXCLUSIVE, null), LONG);
 
             client.cutOff();
             final CompletionStage<?> put = mails.put("of another thread");

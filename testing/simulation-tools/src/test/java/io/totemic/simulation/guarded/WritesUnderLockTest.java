@@ -8,10 +8,10 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.lock.DistributedLock;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
+import io.totemic.lock.engine.SingletonLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;
@@ -29,6 +29,7 @@ import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
@@ -171,14 +172,13 @@ final class WritesUnderLockTest {
     }
 
     @Test
-    @SuppressWarnings("deprecation") // singletons still stand on this lock
     void shouldGuardTheWritesOfAnActorThatHoldsASingleLock() {
         onThreeNodes(() -> {
-            final PerNode<DistributedLock.Command> single =
-                    cluster.spawnOnEach("single", node -> DistributedLock.create(node, "single"));
-            final Probe<DistributedLock.Event> owner = cluster.probe(DistributedLock.Event.class);
-            single.on(3).tell(new DistributedLock.Acquire(owner.ref()));
-            assertThat(owner.await(1, LONG)).last().isInstanceOf(DistributedLock.Granted.class);
+            final PerNode<SingletonLock.Command> single =
+                    cluster.spawnOnEach("single", node -> SingletonLock.create(node, "single", Optional.empty()));
+            final Probe<SingletonLock.Event> owner = cluster.probe(SingletonLock.Event.class);
+            single.on(3).tell(new SingletonLock.Acquire(owner.ref()));
+            assertThat(owner.await(1, LONG)).last().isInstanceOf(SingletonLock.Granted.class);
             cutOffNodeThree();
             final CompletionStage<?> late = maps.on(3).put("shoes", "late");
 

@@ -134,7 +134,7 @@ final class FirstLockTest {
 
         given.start(3).runFor(A_WHILE);
         assertThat(given.await(client.totemic().acquire("b", EXCLUSIVE, null), A_WHILE.multipliedBy(2)))
-                .isPresent();
+                .isInstanceOf(Locks.Held.class);
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

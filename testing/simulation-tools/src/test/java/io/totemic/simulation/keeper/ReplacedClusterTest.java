@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.totemic.client.TotemicClient;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.map.MapStore;
 import io.totemic.map.SharedMap;
 import io.totemic.queue.WorkQueue;
@@ -139,6 +140,6 @@ final class ReplacedClusterTest {
         cluster.runFor(Duration.ofSeconds(27));
 
         assertThat(cluster.await(client.acquire("first", LockTable.Mode.EXCLUSIVE, null), Duration.ofMillis(500)))
-                .isPresent();
+                .isInstanceOf(Locks.Held.class);
     }
 }

@@ -36,7 +36,7 @@ final class LocksTest {
         assertThat(held.isHeld()).isTrue();
         assertThat(held.key()).isEqualTo("a");
         assertThat(await(cluster, locks(tables, 2).acquire("a", SHARED, Duration.ZERO)))
-                .isEqualTo(new NotHeld(Reason.BUSY));
+                .isEqualTo(new NotHeld(Reason.BUSY, ""));
         assertThat(isDone(held.whenWanted())).isFalse();
 
         final CompletionStage<Attempt> next = locks(tables, 2).acquire("a", SHARED, null);

@@ -6,7 +6,6 @@ package io.totemic.simulation.locks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.clientprotocol.Limits;
 import io.totemic.lock.LeaderElection;
@@ -257,8 +256,7 @@ final class SickHolderTest {
             cluster.keepOn(1, 2, 3).start().awaitOneRing().runFor(SETTLED);
             final TotemicClient ofSick = cluster.client(3).totemic();
             final TotemicClient other = cluster.client(1).totemic();
-            final HeldLock first = cluster.await(ofSick.acquire("a", Mode.EXCLUSIVE, null), LIMIT)
-                    .orElseThrow();
+            final Locks.Held first = (Locks.Held) cluster.await(ofSick.acquire("a", Mode.EXCLUSIVE, null), LIMIT);
             final List<Job<String>> delivered = new ArrayList<>();
             ofSick.queue("mails", String.class).consumeAsync(1, job -> {
                 delivered.add(job);
@@ -274,7 +272,7 @@ final class SickHolderTest {
             assertThat(next).isNotDone();
             cluster.runUntil(() -> delivered.size() == 2, FOUND_WITHIN.plus(Limits.SESSION_TIMEOUT));
 
-            final HeldLock second = cluster.await(next, passedOnWithin()).orElseThrow();
+            final Locks.Held second = (Locks.Held) cluster.await(next, passedOnWithin());
             assertThat(second.token()).isGreaterThan(first.token());
             expectNamed(3);
         });
@@ -285,15 +283,13 @@ final class SickHolderTest {
         check(() -> {
             cluster.keepOn(1, 2, 3).start().awaitOneRing().runFor(SETTLED);
             final SimulatedClient client = cluster.client(1, 2, 3);
-            cluster.await(client.totemic().acquire("a", Mode.EXCLUSIVE, null), LIMIT)
-                    .orElseThrow()
-                    .close();
+            ((Locks.Held) cluster.await(client.totemic().acquire("a", Mode.EXCLUSIVE, null), LIMIT)).close();
             final NodeId sick = client.node().orElseThrow();
 
             cluster.runFor(SETTLED).blockReplicas(sick.value());
 
             assertThat(cluster.await(client.totemic().acquire("b", Mode.EXCLUSIVE, null), LIMIT))
-                    .isPresent();
+                    .isInstanceOf(Locks.Held.class);
             assertThat(client.node().orElseThrow()).isNotEqualTo(sick);
         });
     }

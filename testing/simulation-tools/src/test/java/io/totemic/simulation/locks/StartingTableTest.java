@@ -62,8 +62,8 @@ final class StartingTableTest {
         cluster.runFor(DELAY);
 
         assertThat(first).isCompletedWithValueMatching(Held.class::isInstance);
-        assertThat(queued).isCompletedWithValue(new NotHeld(Reason.BUSY));
-        assertThat(hasty).isCompletedWithValue(new NotHeld(Reason.BUSY));
+        assertThat(queued).isCompletedWithValue(new NotHeld(Reason.BUSY, ""));
+        assertThat(hasty).isCompletedWithValue(new NotHeld(Reason.BUSY, ""));
     }
 
     /** Two nodes of three also wait for a lease that the third one may have. */
@@ -88,7 +88,7 @@ final class StartingTableTest {
         cluster.runFor(Duration.ofMillis(10));
 
         Stream.of(hasty, brief, later)
-                .forEach(attempt -> assertThat(attempt).isCompletedWithValue(new NotHeld(Reason.NOT_SERVING)));
+                .forEach(attempt -> assertThat(attempt).isCompletedWithValue(new NotHeld(Reason.NOT_SERVING, "")));
     }
 
     /** Returns with node 1 ready, long before the takeover delay is over. */

@@ -274,7 +274,7 @@ final class BudgetTest {
                 .filter(CompletableFuture::isDone)
                 .map(CompletableFuture::join)
                 .toList();
-        assertThat(refused).hasSizeBetween(135, 150).containsOnly(new Locks.NotHeld(LockTable.Reason.FULL));
+        assertThat(refused).hasSizeBetween(135, 150).containsOnly(new Locks.NotHeld(LockTable.Reason.FULL, ""));
         assertThat(refused.get(0)).asString().contains("the budget for replicated state");
         cluster.await(((Locks.Held) first).release(), A_WHILE);
         assertThat(waiters.stream().map(waiter -> cluster.await(waiter, SOON)).filter(Locks.Held.class::isInstance))

@@ -6,9 +6,9 @@ package io.totemic.systemtests.clients;
 
 import io.totemic.async.DaemonThreads;
 import io.totemic.async.Deadline;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.SharedMap;
 import io.totemic.queue.WorkQueue;
@@ -47,7 +47,7 @@ public final class Crowd {
     private volatile boolean isStopping;
     private volatile long jobs;
 
-    private record Member(HeldLock lock, AtomicLong seen) {}
+    private record Member(Locks.Held lock, AtomicLong seen) {}
 
     private Crowd(final List<String> servers) {
         this.servers = servers;
@@ -126,8 +126,7 @@ public final class Crowd {
 
     private void settle(final int number) {
         final TotemicClient client = connect("member " + number);
-        final HeldLock lock =
-                join(client.acquire("lock " + number, Mode.EXCLUSIVE, null)).orElseThrow();
+        final Locks.Held lock = (Locks.Held) join(client.acquire("lock " + number, Mode.EXCLUSIVE, null));
         lock.whenSuspended()
                 .thenRun(() -> Child.report("SUSPENDED " + lock.trouble().orElse("")));
         final AtomicLong seen = new AtomicLong();

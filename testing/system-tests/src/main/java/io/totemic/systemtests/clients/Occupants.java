@@ -5,10 +5,10 @@
 package io.totemic.systemtests.clients;
 
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.Lifetime;
 import io.totemic.map.SharedMap;
@@ -108,7 +108,7 @@ public final class Occupants {
         final String office = "office " + threads.indexOf(Thread.currentThread()) % ELECTIONS + " of "
                 + ProcessHandle.current().pid();
         final Election election = client.election(office);
-        final HeldLock lock = join(client.acquire(self, Mode.EXCLUSIVE, null)).orElseThrow();
+        final Locks.Held lock = (Locks.Held) join(client.acquire(self, Mode.EXCLUSIVE, null));
         final SharedMap<String, Long> presence = client.map("presence", String.class, Long.class);
         final Place entry = join(presence.put(self, 1L, Lifetime.EPHEMERAL));
         final WorkQueue<String> jobs = client.queue("jobs", String.class);

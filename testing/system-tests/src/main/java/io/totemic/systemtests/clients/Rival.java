@@ -5,10 +5,10 @@
 package io.totemic.systemtests.clients;
 
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Entry;
 import io.totemic.map.FencedMap;
 import io.totemic.queue.JobCounts;
@@ -88,10 +88,9 @@ public final class Rival {
     }
 
     private void count() throws InterruptedException {
-        try (HeldLock lock = client.acquire("shared-lock", Mode.EXCLUSIVE, null)
+        try (Locks.Held lock = (Locks.Held) client.acquire("shared-lock", Mode.EXCLUSIVE, null)
                 .toCompletableFuture()
-                .join()
-                .orElseThrow()) {
+                .join()) {
             final FencedMap<String, Long> counter =
                     client.map("shared", String.class, Long.class).fencedBy("shared-lock", lock.token());
             final long value = counter.get("count")

@@ -6,15 +6,14 @@ package io.totemic.systemtests.clients;
 
 import io.totemic.async.DaemonThreads;
 import io.totemic.async.Deadline;
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable.Mode;
+import io.totemic.lock.Locks;
 import io.totemic.map.Lifetime;
 import io.totemic.map.SharedMap;
 import io.totemic.systemtests.harness.Child;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
@@ -99,12 +98,12 @@ public final class Visitors {
         presence(client).put(self, 1L, Lifetime.EPHEMERAL).toCompletableFuture().join();
         while (!stay.isOver()) {
             Thread.sleep(random.nextInt(PAUSE_MAX_MS));
-            final Optional<HeldLock> granted = client.acquire(
+            final Locks.Attempt attempt = client.acquire(
                             "lock-" + random.nextInt(LOCKS), Mode.EXCLUSIVE, Duration.ofSeconds(2))
                     .toCompletableFuture()
                     .join();
-            if (granted.isPresent()) {
-                try (HeldLock lock = granted.get()) {
+            if (attempt instanceof Locks.Held lock) {
+                try (lock) {
                     hold(lock);
                 }
             }
@@ -112,7 +111,7 @@ public final class Visitors {
     }
 
     /** Reports the whole lease first, which counts if this process is killed, and the true end before the release. */
-    private static void hold(final HeldLock lock) throws InterruptedException {
+    private static void hold(final Locks.Held lock) throws InterruptedException {
         final long fromNs = System.nanoTime();
         final long leaseNs = lock.remaining().toNanos();
         if (leaseNs > 0) {

@@ -5,7 +5,7 @@
 package io.totemic.systemtests.member;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.DistributedLock;
+import io.totemic.lock.LockTable;
 import io.totemic.singleton.ClusterSingleton;
 import io.totemic.systemtests.harness.Child;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -17,7 +17,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * What only one node has at a time: a singleton and a lock. Reports when this node gets and loses them, by the clock
  * that all processes of a host share.
  */
-@SuppressWarnings("deprecation") // the single lock must keep working
 public final class Duties {
 
     /** A word of reports. */
@@ -34,7 +33,7 @@ public final class Duties {
     static Behavior<Void> create(final TotemicNode node) {
         return Behaviors.setup(context -> {
             context.spawn(ClusterSingleton.create(node, "duty", Duties::instance), "singleton");
-            final ActorRef<DistributedLock.Command> lock = context.spawn(DistributedLock.create(node, "duty"), "lock");
+            final ActorRef<LockTable.Command> lock = context.spawn(LockTable.create(node, "duty"), "lock");
             context.spawn(owner(lock), "owner");
             return Behaviors.empty();
         });
@@ -52,13 +51,15 @@ public final class Duties {
         });
     }
 
-    private static Behavior<DistributedLock.Event> owner(final ActorRef<DistributedLock.Command> lock) {
+    private static Behavior<LockTable.Event> owner(final ActorRef<LockTable.Command> lock) {
         return Behaviors.setup(context -> {
-            lock.tell(new DistributedLock.Acquire(context.getSelf()));
+            lock.tell(new LockTable.Acquire("duty", LockTable.Mode.EXCLUSIVE, context.getSelf()));
             return Behaviors.receiveMessage(event -> {
-                tell(LOCK, event instanceof DistributedLock.Granted ? HERE : GONE);
-                if (event instanceof DistributedLock.Lost) {
-                    lock.tell(new DistributedLock.Acquire(context.getSelf()));
+                if (!(event instanceof LockTable.Wanted)) {
+                    tell(LOCK, event instanceof LockTable.Granted ? HERE : GONE);
+                }
+                if (event instanceof LockTable.Lost) {
+                    lock.tell(new LockTable.Acquire("duty", LockTable.Mode.EXCLUSIVE, context.getSelf()));
                 }
                 return Behaviors.same();
             });

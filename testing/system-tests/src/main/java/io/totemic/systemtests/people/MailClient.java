@@ -4,9 +4,9 @@
  */
 package io.totemic.systemtests.people;
 
-import io.totemic.client.HeldLock;
 import io.totemic.client.TotemicClient;
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
 import io.totemic.queue.WorkQueue;
 import io.totemic.systemtests.harness.Child;
@@ -72,14 +72,18 @@ public final class MailClient {
             queue.put(mail).toCompletableFuture().join();
             Child.report("QUEUED " + mail);
         });
-        repeat(() -> client.acquire("outbox", LockTable.Mode.EXCLUSIVE, LOCK_WAIT)
-                .toCompletableFuture()
-                .join()
-                .ifPresent(MailClient::hold));
+        repeat(() -> {
+            if (client.acquire("outbox", LockTable.Mode.EXCLUSIVE, LOCK_WAIT)
+                            .toCompletableFuture()
+                            .join()
+                    instanceof Locks.Held held) {
+                hold(held);
+            }
+        });
     }
 
     /** Reports when the lock was certainly held, by the clock that the processes of a host share. */
-    private static void hold(final HeldLock lock) {
+    private static void hold(final Locks.Held lock) {
         try (lock) {
             final long fromNs = System.nanoTime();
             pause();

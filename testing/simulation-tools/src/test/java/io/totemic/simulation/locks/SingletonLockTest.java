@@ -7,17 +7,17 @@ package io.totemic.simulation.locks;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.lock.DistributedLock;
-import io.totemic.lock.DistributedLock.Acquire;
-import io.totemic.lock.DistributedLock.Command;
-import io.totemic.lock.DistributedLock.Event;
-import io.totemic.lock.DistributedLock.Granted;
-import io.totemic.lock.DistributedLock.Lost;
-import io.totemic.lock.DistributedLock.Release;
-import io.totemic.lock.DistributedLock.Released;
-import io.totemic.lock.DistributedLock.State;
-import io.totemic.lock.DistributedLock.Subscribe;
-import io.totemic.lock.DistributedLock.Suspended;
+import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.engine.SingletonLock.Acquire;
+import io.totemic.lock.engine.SingletonLock.Command;
+import io.totemic.lock.engine.SingletonLock.Event;
+import io.totemic.lock.engine.SingletonLock.Granted;
+import io.totemic.lock.engine.SingletonLock.Lost;
+import io.totemic.lock.engine.SingletonLock.Release;
+import io.totemic.lock.engine.SingletonLock.Released;
+import io.totemic.lock.engine.SingletonLock.State;
+import io.totemic.lock.engine.SingletonLock.Subscribe;
+import io.totemic.lock.engine.SingletonLock.Suspended;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -26,14 +26,14 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 
-@SuppressWarnings("deprecation") // the single lock must keep working
 @Tag("full")
 @Tag("virtual")
-final class DistributedLockTest {
+final class SingletonLockTest {
 
     private static final Duration SOON = Duration.ofSeconds(1);
     private static final Duration A_WHILE = Duration.ofSeconds(15);
@@ -144,7 +144,8 @@ final class DistributedLockTest {
     void shouldBeGrantedOnTheNodesThatItIsSpawnedOn(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         final Probe<Event> owner = cluster.probe(Event.class);
-        final ActorRef<Command> lock = cluster.spawn(2, "lock", node -> DistributedLock.create(node, "some"));
+        final ActorRef<Command> lock =
+                cluster.spawn(2, "lock", node -> SingletonLock.create(node, "some", Optional.empty()));
 
         lock.tell(new Acquire(owner.ref()));
 
@@ -154,7 +155,8 @@ final class DistributedLockTest {
 
     @SimulatedTest(nodes = 3)
     void shouldBeGrantedAtAColdStartWithoutEveryNode(final SimulatedCluster cluster) {
-        final PerNode<Command> locks = cluster.spawnOnEach("lock", node -> DistributedLock.create(node, "lock"));
+        final PerNode<Command> locks =
+                cluster.spawnOnEach("lock", node -> SingletonLock.create(node, "lock", Optional.empty()));
         cluster.start().awaitOneRing().runFor(A_WHILE).crash(1, 2, 3);
         cluster.start(1, 2).awaitOneRing();
         final Probe<Event> owner = cluster.probe(Event.class);
@@ -175,7 +177,8 @@ final class DistributedLockTest {
                     node,
                     "lock",
                     each -> Behaviors.setup(context -> {
-                        final ActorRef<Command> inner = context.spawn(DistributedLock.create(each, "lock"), "lock");
+                        final ActorRef<Command> inner =
+                                context.spawn(SingletonLock.create(each, "lock", Optional.empty()), "lock");
                         return Behaviors.receiveMessage(command -> {
                             inner.tell(command);
                             return command instanceof Release ? Behaviors.stopped() : Behaviors.same();
@@ -204,7 +207,8 @@ final class DistributedLockTest {
     }
 
     private static PerNode<Command> locks(final SimulatedCluster cluster) {
-        final PerNode<Command> locks = cluster.spawnOnEach("lock", node -> DistributedLock.create(node, "it"));
+        final PerNode<Command> locks =
+                cluster.spawnOnEach("lock", node -> SingletonLock.create(node, "it", Optional.empty()));
         cluster.start().awaitOneRing().runFor(SOON);
         return locks;
     }
