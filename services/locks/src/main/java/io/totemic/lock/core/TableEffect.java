@@ -35,7 +35,15 @@ public sealed interface TableEffect {
         /** The table was not in force for as long as the owner would wait. */
         SUSPENDED_TABLE,
         /** The table has reached its maximum size. */
-        FULL
+        FULL;
+
+        /** Whether this notice ends the request. */
+        public boolean isLast() {
+            return switch (this) {
+                case GRANTED, SUSPENDED, WANTED_SHARED, WANTED_ALONE -> false;
+                case LOST, RELEASED, BUSY, TAKEOVER, STARTING, SUSPENDED_TABLE, FULL -> true;
+            };
+        }
     }
 
     /** Request the lock for this owner from the replicas, and pass on the answer. */

@@ -6,21 +6,15 @@ package io.totemic.lock.engine;
 
 import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
-import io.totemic.async.HeldLocks;
 import io.totemic.calls.Callbacks;
 import io.totemic.calls.NodeUsers;
-import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.calls.WholeSteps;
-import io.totemic.lock.Leader;
 import io.totemic.lock.LockEngine;
-import io.totemic.lock.LockTable;
 import io.totemic.lock.LockTable.Acquire;
 import io.totemic.lock.LockTable.Command;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.GetState;
-import io.totemic.lock.LockTable.Mode;
-import io.totemic.lock.LockTable.Reason;
 import io.totemic.lock.LockTable.Release;
 import io.totemic.lock.core.Owner;
 import io.totemic.lock.core.TableEffect;
@@ -28,6 +22,7 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableRequests;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
+import io.totemic.lock.engine.Claims.Claim;
 import io.totemic.lock.engine.LockTableMachine.Change;
 import io.totemic.lock.engine.LockTableMachine.Kind;
 import io.totemic.lock.engine.TableSignal.AnswerDue;
@@ -45,30 +40,15 @@ import io.totemic.lock.engine.TableSignal.Receipt;
 import io.totemic.lock.engine.TableSignal.Withdraw;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
-import io.totemic.protocol.NodeId;
-import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicationSettings;
-import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
 import java.time.Duration;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -81,91 +61,39 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.slf4j.Logger;
 
-/** The lock table of one node: a replica of its state, {@link TableRequests}, and a {@link RingWatch}. */
+/**
+ * The lock table of one node. It connects {@link TableRequests} with a replica of the state and a {@link RingWatch},
+ * and passes each message to the part whose job it is.
+ */
 final class LockTableActor extends AbstractBehavior<Command> implements TableEffect.Handler {
 
     private static final Duration COMPARE_AGAIN_AFTER = Duration.ofMillis(100);
 
-    /** How long a request waits for the answer of the replicas, however short its patience with other holders is. */
-    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(5);
-
-    /** Pekko's timers accept no more than 248 days. */
-    private static final Duration PATIENCE_MAX = Duration.ofDays(200);
-
     private static final String NOT_IN_FORCE = "the lock table is not in force yet";
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
-    private static final Duration THREADS_INTERVAL = Duration.ofSeconds(2);
-
-    /** A request, either of an actor or of a caller. The lock of a guest neither guards nor holds up this node. */
-    private record Claim(String key, ActorRef<Event> owner, Caller caller, boolean isOfClient, boolean isOfGuest) {}
-
-    private final class ForGuests implements HostedGuests.Table {
-        @Override
-        public void add(final TableSignal.OfGuest request, final Owner owner) {
-            final Call call = request.call();
-            if (requests.isKnown(owner) || call.caller().isReleased()) {
-                call.caller().onDetached();
-                return;
-            }
-            final String key = call.caller().key();
-            final long number = requests.onAcquire(
-                    key, call.mode() == Mode.SHARED, isPatient(call.patience()), owner, request.wasHeld(), effects);
-            call.caller().onAccepted(await(number, new Claim(key, null, call.caller(), true, true), call.patience()));
-        }
-
-        @Override
-        public void onListed(final GroupMember guest) {
-            requests.onGuestListed(guest, effects);
-        }
-
-        @Override
-        public void onGone(final GroupMember guest) {
-            for (final long number : requests.onGuestGone(guest)) {
-                timers.cancel(number);
-                shownTokens.hide(number);
-                Optional.ofNullable(claims.remove(number)).ifPresent(claim -> claim.caller.onDetached());
-            }
-        }
-    }
-
-    /** A longer patience counts as endless. Pekko refuses a delay of more than 2^31 ticks, however short those are. */
-    private final Duration patienceMax;
-
     private final String name;
-
-    /** Makes the name of a fence from the key of its lock. */
-    private final NamePrefix fences;
 
     private final TimerScheduler<Command> timers;
     private final LockReplica<TableState, Change, Outcome> replica;
     private final TotemicNode node;
     private final Holders holders;
 
-    /**
-     * Weak, because a program may wrap the table anew for each call. A pending call keeps its own alive. Each has a
-     * number, so that they end in the same order in each run of a simulation.
-     */
-    private final Map<PendingCalls, Long> handles = new WeakHashMap<>();
-
-    private long attachments;
-
-    /** Those that wait for the end, and so must stay. */
-    private final Set<PendingCalls> closers = new HashSet<>();
-
     private final AtomicBoolean isMember = new AtomicBoolean(true);
     private final TableRequests requests = new TableRequests();
     private final Effects<TableEffect> effects = new Effects<>();
-    private final TreeMap<Long, Claim> claims = new TreeMap<>();
-    private final Map<ActorRef<Event>, TreeMap<String, Long>> numbersOf = new HashMap<>();
-    private final RepeatedRequests<Acquire, Event> repeated = new RepeatedRequests<>();
 
-    private final HostedGuests guests = new HostedGuests(new ForGuests());
+    private final TableHandles handles = new TableHandles();
+    private final TableStatus status;
+    private final RequestTimers requestTimers;
+    private final Claims claims;
+    private final ActorRequests ofActors;
+    private final CallerRequests ofCallers;
+    private final HostedGuests guests;
+
     private final RingWatch<?> watch;
     private final TableRoom room;
     private final ReplicaRegistry.Delay readiness;
-    private Optional<Consumer<TableCalls.Snapshot>> watcher = Optional.empty();
-    private TableCalls.Snapshot shown = TableCalls.Snapshot.UNKNOWN;
     private volatile Caller.Tenure tenure;
 
     private final ShownTokens shownTokens;
@@ -174,9 +102,6 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
     private boolean isOpening;
-
-    /** Why nothing is granted any more; empty if that is not so. */
-    private Optional<ServiceEnd> ended = Optional.empty();
 
     static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
         return WholeSteps.only(Behaviors.setup(
@@ -191,11 +116,6 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Duration delay) {
         super(context);
         this.name = name;
-        fences = LockEngine.namesFencesByKeys(node, name)
-                ? NamePrefix.NONE
-                : node.services().prefix();
-        final Duration tick = context.getSystem().settings().config().getDuration("pekko.scheduler.tick-duration");
-        patienceMax = Collections.min(List.of(PATIENCE_MAX, tick.multipliedBy(2_000_000_000)));
         this.timers = timers;
 
         this.node = node;
@@ -208,6 +128,17 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final var type = LockReplica.typeOf(LockEngine.TABLES.groupOf(name), new LockTableMachine(), codecs);
         replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
         watch = replica.watch;
+
+        final Duration tick = context.getSystem().settings().config().getDuration("pekko.scheduler.tick-duration");
+        final NamePrefix fences = LockEngine.namesFencesByKeys(node, name)
+                ? NamePrefix.NONE
+                : node.services().prefix();
+        status = new TableStatus(node, name, room, replica, watch);
+        requestTimers = new RequestTimers(timers, tick, watch, requests, effects);
+        claims = new Claims(requestTimers, holders, shownTokens, fences, replica, requests, effects);
+        ofActors = new ActorRequests(context, claims, status, replica, requests);
+        ofCallers = new CallerRequests(timers, requestTimers, claims, status, replica, requests, effects);
+        guests = new HostedGuests(new GuestRequests(claims, requests, effects));
         replica.client.reception().onChanged(guests::onChanged);
         replica.client.reception().countOnlyWhile(watch::areNodesOutwaited);
     }
@@ -220,22 +151,22 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 .onSignal(PostStop.class, signal -> {
                     shownTokens.hideAll();
                     end(NodeServices.of(node).users().hasEnded() ? ServiceEnd.NODE_ENDED : TableCalls.STOPPED);
-                    handlesInOrder().forEach(calls -> calls.stop(ended.orElseThrow()));
+                    handles.inOrder().forEach(calls -> calls.stop(status.ended().orElseThrow()));
                     return this;
                 })
                 .onSignal(PreRestart.class, signal -> {
                     shownTokens.hideAll();
                     end(TableCalls.STOPPED);
-                    handlesInOrder().forEach(calls -> getContext().getSelf().tell(new Attach(calls)));
+                    handles.inOrder().forEach(calls -> getContext().getSelf().tell(new Attach(calls)));
                     return this;
                 })
                 .build();
     }
 
     private void end(final ServiceEnd reason) {
-        ended = Optional.of(ended.orElse(reason));
+        status.onEnded(reason);
         replica.client.reception().end(reason);
-        callers().forEach(Caller::onTableEnded);
+        claims.callers().forEach(Caller::onTableEnded);
         requests.onStopped(effects);
         applyEffects();
         holders.close();
@@ -245,22 +176,15 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private void vacate(final ServiceEnd reason) {
-        ended = Optional.of(ended.orElse(reason));
+        status.onEnded(reason);
         replica.client.reception().end(reason);
-        callers().forEach(Caller::onTableEnded);
+        claims.callers().forEach(Caller::onTableEnded);
 
         requests.onLeaving(effects);
         applyEffects();
-        callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
+        claims.callers().stream().filter(caller -> !caller.isReleased()).forEach(Caller::revoke);
         replica.client.send();
         holders.vacate(replica);
-    }
-
-    private List<Caller> callers() {
-        return claims.values().stream()
-                .map(Claim::caller)
-                .filter(Objects::nonNull)
-                .toList();
     }
 
     private void applyEffects() {
@@ -269,56 +193,43 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private Behavior<Command> onMessage(final Command message) {
         if (message instanceof Acquire acquire) {
-            onAcquire(acquire);
+            ofActors.onAcquire(acquire);
         } else if (message instanceof Release release) {
-            final Long number =
-                    numbersOf.getOrDefault(release.owner(), new TreeMap<>()).get(release.key());
-            if (number != null) {
-                releaseAfterWrites(number);
-            }
+            ofActors.onRelease(release);
         } else if (message instanceof Answered answered) {
             onAnswered(answered);
         } else if (message instanceof ForReplica wrapped) {
             replica.on(wrapped.signal());
         } else if (message instanceof TableSignal.Timeout timeout) {
-            onTimeout(timeout);
+            requestTimers.onTimeout(timeout);
         } else if (message instanceof AnswerDue due) {
-            onAnswerDue(due.requestNumber());
+            requestTimers.onAnswerDue(due.requestNumber());
         } else if (message instanceof TableSignal.Downgrade downgrade) {
-            replica.afterWrites(downgrade.caller().number(), () -> onDowngrade(downgrade.caller()));
+            ofCallers.onDowngrade(downgrade.caller());
         } else if (message instanceof PatienceOver over) {
             requests.onPatienceOver(over.requestNumber(), effects);
         } else if (message instanceof OwnerEnded ended) {
-            List.copyOf(numbersOf.getOrDefault(ended.owner(), new TreeMap<>()).values())
-                    .forEach(this::releaseAfterWrites);
+            ofActors.onEnded(ended.owner());
         } else if (message instanceof Compare) {
             requests.comparePostponed(effects);
         } else if (message instanceof TableSignal.LookAtThreads) {
-            callers().stream().filter(Caller::isHeldByThread).forEach(caller -> {
-                caller.term().warnIfThreadHasEnded(caller.key());
-                lookAtThreadsLater();
-            });
+            ofCallers.lookAtThreads();
         } else if (message instanceof GetState get) {
-            get.replyTo().tell(stateOf(get.key()));
+            get.replyTo().tell(status.stateOf(get.key()));
         } else if (message instanceof TableSignal.CallState get) {
-            get.client().accept(stateOf(get.key()));
+            get.client().accept(status.stateOf(get.key()));
         } else if (message instanceof Call call) {
-            onCall(call);
+            ofCallers.onCall(call);
         } else if (message instanceof TableSignal.OfGuest request) {
             guests.onRequest(request);
         } else if (message instanceof TableSignal.Listed listed) {
             guests.onListed(listed.visit());
         } else if (message instanceof TableSignal.Publish publish) {
-            if (isOpen(publish.caller())) {
-                requests.onPublish(publish.caller().number(), publish.value(), effects);
-            }
+            ofCallers.onPublish(publish.caller(), publish.value());
         } else if (message instanceof TableSignal.CallLeader call) {
-            tellLeader(call.client());
+            status.tellLeader(call.client());
         } else if (message instanceof Withdraw withdrawn) {
-            if (isOpen(withdrawn.caller())) {
-                replica.afterWrites(withdrawn.caller().number(), () -> withdraw(withdrawn.caller()));
-            }
-
+            ofCallers.onWithdraw(withdrawn.caller());
         } else {
             onLifeCycle(message);
         }
@@ -326,41 +237,32 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             guests.admit(() -> tenure.isInForce());
         }
         applyEffects();
-        for (Optional<Acquire> next = repeated.takeDue(); next.isPresent(); next = repeated.takeDue()) {
-            onAcquire(next.get());
+        while (ofActors.makeDueRequest()) {
             applyEffects();
         }
         replica.updateWrites();
-        if (ended.isPresent()) {
+        if (status.ended().isPresent()) {
             // The last releases go before the departure of the replica.
             replica.client.send();
         }
-        if (!closers.isEmpty() && holders.isVacated()) {
+        if (handles.isClosing() && holders.isVacated()) {
             replica.client.closing().handOver();
         }
         return replica.client.closing().isOver() ? Behaviors.stopped() : this;
     }
 
-    private Collection<PendingCalls> handlesInOrder() {
-        final TreeMap<Long, PendingCalls> inOrder = new TreeMap<>();
-        handles.forEach((calls, number) -> inOrder.put(number, calls));
-        return inOrder.values();
-    }
-
     private void onLifeCycle(final Command message) {
         if (message instanceof Attach attach) {
-            handles.putIfAbsent(attach.calls(), attachments++);
+            handles.attach(attach.calls());
             attach.calls().shareMemory(NodeServices.of(node).budget().calls());
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof TableSignal.Watch watching) {
-            watcher = Optional.of(watching.watcher());
-            show();
+            status.watch(watching.watcher());
         } else if (message instanceof Leaving) {
-
             vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
             holders.onReceipt(receipt.receipt());
-        } else if (message instanceof Close close && closers.add(close.calls()) && closers.size() == 1) {
+        } else if (message instanceof Close close && handles.close(close.calls())) {
             vacate(TableCalls.CLOSED);
             timers.startSingleTimer(
                     new CloseDue(), NodeUsers.waitedFor(getContext().getSystem()));
@@ -382,140 +284,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         onNews();
         endOfReplica.ifPresent(this::end);
         applyEffects();
-        show();
-    }
-
-    private void show() {
-        if (watcher.isPresent()) {
-            shown = switch (watch.standing()) {
-                case IN_FORCE ->
-                    new TableCalls.Snapshot(
-                            replica.view().state(), replica.view().place(), true);
-                case AGREEING -> new TableCalls.Snapshot(shown.state(), shown.place(), false);
-                case SUSPENDED -> TableCalls.Snapshot.UNKNOWN;
-            };
-            watcher.get().accept(shown);
-        }
-    }
-
-    private void onCall(final Call call) {
-        final Caller caller = call.caller();
-        if (ended.isEmpty()) {
-            final boolean isOfClient = call.origin() == TableSignal.Origin.CLIENT;
-            caller.onAccepted(
-                    add(new Claim(caller.key(), null, caller, isOfClient, false), call.mode(), call.patience()));
-            if (call.origin() == TableSignal.Origin.PEKKO_LEASE
-                    && !call.patience().isZero()
-                    && isTimed(call.patience())) {
-                final long number = caller.number();
-                timers.startSingleTimer(number, new PatienceOver(number), call.patience());
-            }
-        } else {
-            caller.onTableEnded();
-            caller.on(notServing(caller.key()), null);
-        }
-    }
-
-    /** A caller does not wait for quorum to hear of its release: the lock is released then, or has passed on. */
-    private void withdraw(final Caller caller) {
-        if (!isOpen(caller)) {
-            return;
-        }
-        if ((caller.grant() == 0 && !caller.isLost()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
-            requests.onAbandoned(caller.number(), effects);
-        } else {
-            release(caller.number());
-        }
-    }
-
-    private void releaseAfterWrites(final long number) {
-        repeated.onRelease(number);
-        replica.afterWrites(number, () -> release(number));
-    }
-
-    private void release(final long number) {
-        shownTokens.hide(number);
-        replica.writes.onOver(number, false);
-        requests.onRelease(number, effects);
-        holders.onOver(number);
-    }
-
-    private void onAcquire(final Acquire acquire) {
-        if (ended.isPresent()
-                && !numbersOf.getOrDefault(acquire.owner(), new TreeMap<>()).containsKey(acquire.key())) {
-            acquire.owner().tell(notServing(acquire.key()));
-            return;
-        }
-        final TreeMap<String, Long> numbers = numbersOf.computeIfAbsent(acquire.owner(), owner -> {
-            getContext().watchWith(owner, new OwnerEnded(owner));
-            return new TreeMap<>();
-        });
-        final Long earlier = numbers.get(acquire.key());
-        if (earlier != null) {
-            repeated.onRepeated(earlier, acquire)
-                    .filter(standing -> requests.isShared(earlier) == (acquire.mode() == Mode.SHARED))
-                    .ifPresent(acquire.owner()::tell);
-            return;
-        }
-        numbers.put(
-                acquire.key(),
-                add(new Claim(acquire.key(), acquire.owner(), null, false, false), acquire.mode(), acquire.patience()));
-    }
-
-    private long add(final Claim claim, final Mode mode, final Duration patience) {
-        return await(
-                requests.onAcquire(claim.key, mode == Mode.SHARED, isPatient(patience), claim.isOfClient, effects),
-                claim,
-                patience);
-    }
-
-    private static boolean isPatient(final Duration patience) {
-        return patience == null || !patience.isZero();
-    }
-
-    private long await(final long number, final Claim claim, final Duration patience) {
-        final boolean isPatient = isPatient(patience);
-        claims.put(number, claim);
-        if (isTimed(patience)) {
-            final boolean isShort = isPatient && patience.compareTo(ANSWERED_WITHIN) < 0;
-            timers.startSingleTimer(
-                    number,
-                    isShort ? new TableSignal.Timeout(number, ANSWERED_WITHIN.minus(patience)) : new AnswerDue(number),
-                    isPatient ? patience : ANSWERED_WITHIN);
-        }
-        return number;
-    }
-
-    private boolean isTimed(final Duration patience) {
-        return patience != null && patience.compareTo(patienceMax) < 0;
-    }
-
-    private void onTimeout(final TableSignal.Timeout timeout) {
-        final long number = timeout.requestNumber();
-        timers.startSingleTimer(number, new AnswerDue(number), timeout.restForAnswer());
-        requests.onTimeout(number, effects);
-    }
-
-    private void onAnswerDue(final long number) {
-        if (requests.onAnswerDue(number, effects)) {
-            final Duration rest = watch.longestStart().plus(ANSWERED_WITHIN);
-            timers.startSingleTimer(number, new PatienceOver(number), isTimed(rest) ? rest : patienceMax);
-        }
-    }
-
-    private void onDowngrade(final Caller caller) {
-        final boolean isOpen = isOpen(caller);
-        if (isOpen) {
-            requests.onDowngrade(caller.number(), effects);
-        }
-        if (!isOpen || requests.isShared(caller.number()) || watch.standing() == RingWatch.Standing.SUSPENDED) {
-            caller.onDowngradeOver();
-        }
-    }
-
-    private boolean isOpen(final Caller caller) {
-        final Claim claim = claims.get(caller.number());
-        return claim != null && caller.equals(claim.caller);
+        status.show();
     }
 
     private void onNews() {
@@ -546,7 +315,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                     tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, replica.absences, absence);
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
-                    callers().forEach(caller -> caller.confirm(tenure));
+                    claims.callers().forEach(caller -> caller.confirm(tenure));
                     shownTokens.confirm(tenure::isInForce);
                 }
             }
@@ -554,7 +323,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case SUSPENDED -> {
                 replica.onSuspended();
                 requests.onSuspended(effects);
-                callers().stream().filter(Caller::isReleased).forEach(this::withdraw);
+                ofCallers.onSuspended();
             }
         }
     }
@@ -574,39 +343,14 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private void onAnswered(final Answered answered) {
         room.onAnswered(answered.requestNumber(), answered.outcome());
         final Claim claim = claims.get(answered.requestNumber());
-        if (answered.outcome() == Outcome.QUEUED && claim != null && claim.caller != null) {
-            claim.caller.onQueued();
+        if (answered.outcome() == Outcome.QUEUED && claim != null && claim.caller() != null) {
+            claim.caller().onQueued();
         }
         if (answered.requestNumber() == 0) {
             requests.onSettleAnswered();
             onNews();
         } else {
             requests.onAnswered(answered.requestNumber(), answered.outcome(), effects);
-        }
-    }
-
-    private LockTable.State stateOf(final String key) {
-        final View<TableState> view = replica.view();
-        if (view == null) {
-            return new LockTable.State(Role.SUSPENDED, List.of(), 0);
-        }
-
-        final List<NodeId> holders = view.state().owners(key).stream()
-                .limit(view.state().holders(key).size())
-                .map(replica.client.reception()::nodeOf)
-                .toList();
-        return new LockTable.State(replica.role(), holders, view.state().requests(key) - holders.size());
-    }
-
-    private void tellLeader(final Consumer<Supplier<Optional<Leader>>> client) {
-        if (watch.standing() == RingWatch.Standing.IN_FORCE) {
-            final var leader = Leaders.in(replica.view().state(), replica.client.reception());
-            NodeServices.of(node)
-                    .configured()
-                    .exceptionally(ended -> List.of())
-                    .thenAccept(nodes -> client.accept(() -> leader.apply(nodes)));
-        } else {
-            client.accept(Leaders.unknown(whyNotServing()));
         }
     }
 
@@ -659,97 +403,21 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         }
     }
 
-    private void lookAtThreadsLater() {
-        if (!timers.isTimerActive(TableSignal.LookAtThreads.class)) {
-            timers.startSingleTimer(TableSignal.LookAtThreads.class, new TableSignal.LookAtThreads(), THREADS_INTERVAL);
-        }
-    }
-
     @Override
     public void tell(final TableEffect.Tell effect) {
-        final Claim claim = claims.get(effect.requestNumber());
-        final Event event = eventOf(claim.key, effect);
+        final long number = effect.requestNumber();
+        final Claim claim = claims.get(number);
+        final Event event = status.eventOf(claim.key(), effect);
         LOCK.debug("{}: {}", name, event);
-        if (isLast(effect.notice())) {
-            replica.writes.onOver(effect.requestNumber(), effect.notice() == Notice.LOST);
-            forget(effect.requestNumber(), claim);
+        if (effect.notice().isLast()) {
+            claims.onOver(number, effect.notice() == Notice.LOST);
+        } else if (effect.notice() == Notice.GRANTED) {
+            claims.onGranted(number, claim, effect.token(), tenure == null ? () -> false : tenure::isInForce);
         }
-        if (effect.notice() == Notice.GRANTED && !claim.isOfGuest) {
-            final HeldLocks.Term term = replica.writes.onGranted(effect.requestNumber());
-            Optional.ofNullable(claim.caller).ifPresent(caller -> caller.onTerm(term));
-            holders.onGranted(effect.requestNumber(), claim.owner);
-            if (claim.caller != null && claim.caller.isHeldByThread()) {
-                lookAtThreadsLater();
-            }
-        }
-        if (effect.notice() == Notice.GRANTED) {
-            shownTokens.show(
-                    effect.requestNumber(),
-                    fences.resolve(claim.key),
-                    effect.token(),
-                    tenure == null ? () -> false : tenure::isInForce);
-        }
-        if (claim.caller == null) {
-            if (effect.notice() == Notice.GRANTED || effect.notice() == Notice.SUSPENDED) {
-                repeated.onTold(effect.requestNumber(), event);
-            }
-            claim.owner.tell(event);
+        if (claim.caller() == null) {
+            ofActors.tell(effect, claim, event);
         } else {
-            claim.caller.on(event, tenure);
-        }
-    }
-
-    private Event notServing(final String key) {
-        return new LockTable.NotGranted(key, Reason.NOT_SERVING, whyNotServing());
-    }
-
-    private String whyNotServing() {
-        return ended.isEmpty()
-                ? NodeServices.of(node)
-                        .registry()
-                        .reasonOf(LockEngine.TABLES.groupOf(name))
-                        .or(watch::delayOfLease)
-                        .orElse("the ring has not confirmed the request in time")
-                : ended.orElseThrow().explanation();
-    }
-
-    private Event eventOf(final String key, final TableEffect.Tell effect) {
-        return switch (effect.notice()) {
-            case GRANTED -> new LockTable.Granted(key, effect.token());
-            case SUSPENDED -> new LockTable.Suspended(key);
-            case WANTED_SHARED -> new LockTable.Wanted(key, Mode.SHARED);
-            case WANTED_ALONE -> new LockTable.Wanted(key, Mode.EXCLUSIVE);
-            case LOST -> new LockTable.Lost(key);
-            case RELEASED -> new LockTable.Released(key);
-            case BUSY -> new LockTable.NotGranted(key, Reason.BUSY, "others hold the lock or wait for it");
-            case TAKEOVER -> new LockTable.NotGranted(key, Reason.NOT_SERVING, LockEngine.TAKEOVER);
-            case STARTING -> new LockTable.NotGranted(key, Reason.NOT_SERVING, LockEngine.STARTING);
-            case SUSPENDED_TABLE -> notServing(key);
-            case FULL -> new LockTable.NotGranted(key, Reason.FULL, room.refusal());
-        };
-    }
-
-    private static boolean isLast(final Notice notice) {
-        return switch (notice) {
-            case GRANTED, SUSPENDED, WANTED_SHARED, WANTED_ALONE -> false;
-            case LOST, RELEASED, BUSY, TAKEOVER, STARTING, SUSPENDED_TABLE, FULL -> true;
-        };
-    }
-
-    private void forget(final long number, final Claim claim) {
-        timers.cancel(number);
-        claims.remove(number);
-        repeated.onOver(number);
-        holders.onOver(number);
-        shownTokens.hide(number);
-        if (claim.owner == null) {
-            return;
-        }
-        final TreeMap<String, Long> numbers = numbersOf.get(claim.owner);
-        numbers.remove(claim.key);
-        if (numbers.isEmpty()) {
-            numbersOf.remove(claim.owner);
-            getContext().unwatch(claim.owner);
+            ofCallers.tell(effect.notice(), claim.caller(), event, tenure);
         }
     }
 }
