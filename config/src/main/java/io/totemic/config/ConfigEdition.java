@@ -234,6 +234,7 @@ public record ConfigEdition(String file, String text, ClusterConfig config) {
                             config.links().numbers().stream()
                                     .map(node::addressOn)
                                     .toList(),
+                            0,
                             node.quorumVotes()));
         }
         return nodes;

@@ -35,11 +35,6 @@ public record NodeConfig(NodeId nodeId, String name, List<String> ringAddresses,
         }
     }
 
-    /** Creates a node that uses link 0. */
-    public NodeConfig(final NodeId nodeId, final String name, final List<String> ringAddresses, final int quorumVotes) {
-        this(nodeId, name, ringAddresses, 0, quorumVotes);
-    }
-
     /** The address on the lowest link that is used. */
     public String address() {
         return ringAddresses.get(link);

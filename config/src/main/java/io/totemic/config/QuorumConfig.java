@@ -48,34 +48,4 @@ public record QuorumConfig(
         Objects.requireNonNull(tieBreaker, "tieBreaker");
         Objects.requireNonNull(device, "device");
     }
-
-    /** Without fencing. */
-    public QuorumConfig(
-            final String provider,
-            final int expectedVotes,
-            final int votes,
-            final boolean twoNode,
-            final boolean waitForAll,
-            final boolean waitForAllAutomatic,
-            final boolean lastManStanding,
-            final int lastManStandingWindowMs,
-            final TieBreaker tieBreaker,
-            final boolean allowDownscale,
-            final boolean expectedVotesTracking,
-            final Optional<QuorumDeviceConfig> device) {
-        this(
-                provider,
-                expectedVotes,
-                votes,
-                twoNode,
-                waitForAll,
-                waitForAllAutomatic,
-                lastManStanding,
-                lastManStandingWindowMs,
-                tieBreaker,
-                allowDownscale,
-                expectedVotesTracking,
-                device,
-                false);
-    }
 }

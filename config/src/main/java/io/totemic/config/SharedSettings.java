@@ -44,7 +44,7 @@ final class SharedSettings {
         final Map<String, Long> effective = config.totem().runtimeKeys();
         OF_THE_RING.forEach(name -> settings.add("totem." + name, effective.get(RuntimeKeys.PREFIX + name)));
         if (!config.totem().excludesSick()) {
-            // The other members follow any one that excludes a node. The default has no line, as in older builds.
+            // The other members follow any one that excludes a node. Nodes compare this text: the default has no line.
             settings.add("totemic.exclude_sick", "no");
         }
         if (!keyName.isEmpty()) {

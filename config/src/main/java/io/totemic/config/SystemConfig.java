@@ -23,14 +23,4 @@ public record SystemConfig(String stateDir, boolean isKeeper, int clientLeaseMs)
     public SystemConfig {
         Objects.requireNonNull(stateDir, "stateDir");
     }
-
-    /** For a node that is no keeper. */
-    public SystemConfig(final String stateDir) {
-        this(stateDir, false);
-    }
-
-    /** With the default lease for the clients of a keeper. */
-    public SystemConfig(final String stateDir, final boolean isKeeper) {
-        this(stateDir, isKeeper, isKeeper ? CLIENT_LEASE_MS : 0);
-    }
 }

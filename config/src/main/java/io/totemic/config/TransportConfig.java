@@ -37,30 +37,6 @@ public record TransportConfig(
         links = links.isRedundant() ? links : new LinksConfig(LinkMode.PASSIVE, List.of());
     }
 
-    /** Settings with which multicast stays in the subnet. */
-    public TransportConfig(
-            final IdleStrategy idleStrategy,
-            final DataDestination dataDestination,
-            final String multicastAddress,
-            final String driverDirectory,
-            final LinksConfig links) {
-        this(idleStrategy, dataDestination, multicastAddress, driverDirectory, links, DEFAULT_TTL);
-    }
-
-    /** Settings for a single link. */
-    public TransportConfig(
-            final IdleStrategy idleStrategy,
-            final DataDestination dataDestination,
-            final String multicastAddress,
-            final String driverDirectory) {
-        this(
-                idleStrategy,
-                dataDestination,
-                multicastAddress,
-                driverDirectory,
-                new LinksConfig(LinkMode.PASSIVE, List.of()));
-    }
-
     TransportConfig with(final LinksConfig newLinks) {
         return new TransportConfig(
                 idleStrategy, dataDestination, multicastAddress, driverDirectory, newLinks, multicastTtl);

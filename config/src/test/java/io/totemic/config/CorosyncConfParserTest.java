@@ -80,8 +80,8 @@ final class CorosyncConfParserTest {
         assertThat(config.protection().isOn()).isFalse();
         assertThat(config.nodeList().nodes())
                 .containsExactly(
-                        new NodeConfig(NodeId.of(1), "", List.of("alpha"), 1),
-                        new NodeConfig(NodeId.of(NodeId.MAX), "second", List.of("beta"), 1));
+                        new NodeConfig(NodeId.of(1), "", List.of("alpha"), 0, 1),
+                        new NodeConfig(NodeId.of(NodeId.MAX), "second", List.of("beta"), 0, 1));
         assertThat(config.nodeList().nodeIds()).containsExactly(NodeId.of(1), NodeId.of(NodeId.MAX));
         assertThat(config.nodeList().find(NodeId.of(1))).isPresent();
         assertThat(config.nodeList().find(NodeId.of(2))).isEmpty();
@@ -191,7 +191,7 @@ final class CorosyncConfParserTest {
         assertThat(totem)
                 .isEqualTo(new TotemConfig(
                         2, "a:b", 2000, 10, 2000, 0, 9, 150, 99, 60, 5, 2500, 210, 11, 12, 2, 40, 340, 300, 20, 7, 6,
-                        9000, true, 7000));
+                        9000, true, 7000, 0, 0, true));
     }
 
     @Test
@@ -338,8 +338,13 @@ final class CorosyncConfParserTest {
 
         assertThat(config.transport())
                 .isEqualTo(new TransportConfig(
-                        IdleStrategy.BUSY_SPIN, DataDestination.MULTICAST, "239.1.2.4", "/dev/shm/a"));
-        assertThat(config.system()).isEqualTo(new SystemConfig("/var/lib/ring"));
+                        IdleStrategy.BUSY_SPIN,
+                        DataDestination.MULTICAST,
+                        "239.1.2.4",
+                        "/dev/shm/a",
+                        new LinksConfig(LinkMode.PASSIVE, List.of()),
+                        1));
+        assertThat(config.system()).isEqualTo(new SystemConfig("/var/lib/ring", false, 0));
         assertThat(config.notices()).isEmpty();
     }
 
@@ -348,7 +353,12 @@ final class CorosyncConfParserTest {
         // The hash of "ab" is 2 * 97 + 98 = 292 = 0x0124, which gives 239.192.1.(292 mod 255 = 37).
         assertThat(ClusterConfig.fromText(Texts.cluster(1, "cluster_name: ab")).transport())
                 .isEqualTo(new TransportConfig(
-                        IdleStrategy.WAITING, DataDestination.MULTI_DESTINATION, "239.192.1.37", ""));
+                        IdleStrategy.WAITING,
+                        DataDestination.MULTI_DESTINATION,
+                        "239.192.1.37",
+                        "",
+                        new LinksConfig(LinkMode.PASSIVE, List.of()),
+                        1));
         assertThat(ClusterConfig.fromText(Texts.cluster(1)).transport().multicastAddress())
                 .isEqualTo("239.192.0.1");
     }

@@ -60,8 +60,8 @@ final class OldFilesTest {
         assertThat(nodesAfterCorrection(
                         withMembers("clear_node_high_bit: yes", "192.168.0.1 192.168.0.2", "10.0.0.1 10.0.0.2")))
                 .containsExactly(
-                        new NodeConfig(NodeId.of(0x40A80001), "", List.of("192.168.0.1", "10.0.0.1"), 1),
-                        new NodeConfig(NodeId.of(0x40A80002), "", List.of("192.168.0.2", "10.0.0.2"), 1));
+                        new NodeConfig(NodeId.of(0x40A80001), "", List.of("192.168.0.1", "10.0.0.1"), 0, 1),
+                        new NodeConfig(NodeId.of(0x40A80002), "", List.of("192.168.0.2", "10.0.0.2"), 0, 1));
     }
 
     @Test

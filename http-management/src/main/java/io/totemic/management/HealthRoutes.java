@@ -150,7 +150,7 @@ final class HealthRoutes extends AllDirectives {
         final boolean isSynchronising = state == StateName.OPERATIONAL && !view.isSynchronised();
         final String ringProblem = serves ? lastProblem.get() : isSynchronising ? SYNCHRONISING : "";
         return serves && ringProblem.isEmpty()
-                ? JsonAnswers.of(StatusCodes.OK, new HealthView("ready", state.name()))
+                ? JsonAnswers.of(StatusCodes.OK, new HealthView("ready", state.name(), Map.of(), "", "", ""))
                 : JsonAnswers.of(
                         StatusCodes.SERVICE_UNAVAILABLE,
                         new HealthView("not ready", state.name(), notServing, failedCheck, problem, ringProblem));
@@ -159,8 +159,9 @@ final class HealthRoutes extends AllDirectives {
     private static HttpResponse alive(final ClusterView view, final String failedCheck) {
         final String state = view.membership().state().name();
         return failedCheck.isEmpty()
-                ? JsonAnswers.of(StatusCodes.OK, new HealthView("alive", state))
+                ? JsonAnswers.of(StatusCodes.OK, new HealthView("alive", state, Map.of(), "", "", ""))
                 : JsonAnswers.of(
-                        StatusCodes.SERVICE_UNAVAILABLE, new HealthView("not alive", state, Map.of(), failedCheck));
+                        StatusCodes.SERVICE_UNAVAILABLE,
+                        new HealthView("not alive", state, Map.of(), failedCheck, "", ""));
     }
 }

@@ -25,30 +25,4 @@ public record HealthView(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> notServing,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String failedCheck,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String hostProblem,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String ringProblem) {
-
-    /** For a node whose ring is not waiting for its synchronisation. */
-    public HealthView(
-            final String status,
-            final String state,
-            final Map<String, String> notServing,
-            final String failedCheck,
-            final String hostProblem) {
-        this(status, state, notServing, failedCheck, hostProblem, "");
-    }
-    /** For a node that lacks nothing on its host. */
-    public HealthView(
-            final String status, final String state, final Map<String, String> notServing, final String failedCheck) {
-        this(status, state, notServing, failedCheck, "");
-    }
-
-    /** For an application whose checks have all passed. */
-    public HealthView(final String status, final String state, final Map<String, String> notServing) {
-        this(status, state, notServing, "");
-    }
-
-    /** For a node whose replicas all serve. */
-    public HealthView(final String status, final String state) {
-        this(status, state, Map.of());
-    }
-}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String ringProblem) {}

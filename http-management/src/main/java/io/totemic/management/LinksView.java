@@ -26,11 +26,6 @@ import java.util.concurrent.TimeUnit;
 @JsonPropertyOrder({"node", "peers", "faults", "links"})
 public record LinksView(long node, List<Peer> peers, List<Fault> faults, List<Link> links) {
 
-    /** Without the links. */
-    public LinksView(final long node, final List<Peer> peers, final List<Fault> faults) {
-        this(node, peers, faults, List.of());
-    }
-
     /**
      * One link to one peer.
      *

@@ -43,11 +43,6 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
         }
     }
 
-    /** Read-only, and without HTTPS. */
-    public ManagementSettings(final String host, final int port, final Duration viewTimeout) {
-        this(host, port, viewTimeout, AccessSettings.READ_ONLY);
-    }
-
     /** These settings with HTTPS, or with the permission to change something. */
     public ManagementSettings withAccess(final AccessSettings wanted) {
         return new ManagementSettings(host, port, viewTimeout, wanted);
@@ -87,7 +82,7 @@ public record ManagementSettings(String host, int port, Duration viewTimeout, Ac
      * @throws IllegalArgumentException if the host is empty or the port is not in 0..65535
      */
     public static ManagementSettings at(final String host, final int port) {
-        return new ManagementSettings(host, port, DEFAULT_VIEW_TIMEOUT);
+        return new ManagementSettings(host, port, DEFAULT_VIEW_TIMEOUT, AccessSettings.READ_ONLY);
     }
 
     /**

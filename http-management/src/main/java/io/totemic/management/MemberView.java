@@ -36,17 +36,4 @@ public record MemberView(
         roles = List.copyOf(roles);
         addresses = List.copyOf(addresses);
     }
-
-    /** Of a member whose start is not known. */
-    public MemberView(
-            final String node,
-            final String nodeUid,
-            final String status,
-            final List<String> roles,
-            final long nodeId,
-            final String name,
-            final List<String> addresses,
-            final int votes) {
-        this(node, nodeUid, status, roles, nodeId, name, addresses, votes, "");
-    }
 }

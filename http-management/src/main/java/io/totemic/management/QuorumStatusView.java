@@ -48,10 +48,6 @@ public record QuorumStatusView(
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Part(List<Long> nodes, VerdictView verdict, VerdictView afterWindow, VerdictView withDevice) {
 
-        public Part(final List<Long> nodes, final VerdictView verdict, final VerdictView afterWindow) {
-            this(nodes, verdict, afterWindow, null);
-        }
-
         static Part of(final PartitionForecast part) {
             return new Part(
                     RingView.numbers(part.nodes()),

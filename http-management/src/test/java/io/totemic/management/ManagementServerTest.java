@@ -14,6 +14,7 @@ import io.totemic.ClusterView;
 import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.config.ClusterConfig;
+import io.totemic.management.access.AccessSettings;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MembershipStatus;
 import io.totemic.protocol.NodeId;
@@ -100,7 +101,7 @@ final class ManagementServerTest {
                 Behaviors.empty(),
                 "management-test",
                 ConfigFactory.parseString("pekko.loglevel = WARNING").withFallback(ConfigFactory.load()));
-        server = serverOn(new ManagementSettings("127.0.0.1", 0, Duration.ofMillis(300)));
+        server = serverOn(new ManagementSettings("127.0.0.1", 0, Duration.ofMillis(300), AccessSettings.READ_ONLY));
         bound = server.start().toCompletableFuture().get(20, TimeUnit.SECONDS);
     }
 

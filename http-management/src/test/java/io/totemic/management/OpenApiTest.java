@@ -15,6 +15,7 @@ import com.networknt.schema.JsonSchemaFactory;
 import com.networknt.schema.SpecVersion;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
+import io.totemic.management.access.AccessSettings;
 import io.totemic.spi.NodeResources;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -66,7 +67,7 @@ final class OpenApiTest {
                         new PlayedKeys(),
                         new Replicas(new NodeResources())),
                 new ServedCluster(new NodeAddresses("house", 5405), List.of(), keys),
-                new ManagementSettings("127.0.0.1", 0, Duration.ofSeconds(2)));
+                new ManagementSettings("127.0.0.1", 0, Duration.ofSeconds(2), AccessSettings.READ_ONLY));
         bound = server.start().toCompletableFuture().get(20, TimeUnit.SECONDS);
         document = new ObjectMapper().readTree(get("/openapi.json").body());
     }

@@ -53,11 +53,7 @@ final class BackupFetch {
 
     private static void readHeaders(
             final HttpURLConnection response, final Progress progress, final Consumer<String> warnings) {
-        final long estimatedBytes = response.getHeaderFieldLong("Totemic-Estimated-Bytes", -1);
-        progress.expect(Math.max(0, estimatedBytes));
-        if (estimatedBytes < 0) {
-            warnings.accept("The node runs an older build, which backs up only the states that are open on it.");
-        }
+        progress.expect(Math.max(0, response.getHeaderFieldLong("Totemic-Estimated-Bytes", 0)));
         final String leftOut = response.getHeaderField("Totemic-Left-Out");
         if (leftOut != null) {
             warnings.accept("The backup is partial: " + URLDecoder.decode(leftOut, StandardCharsets.UTF_8));

@@ -107,8 +107,7 @@ final class Restoration {
     private static void write(
             final Path staging, final long takenAtMs, final StateLabel taken, final ByteSource snapshot)
             throws IOException {
-        // Nodes of older builds begin no new life after a restore. So skip the revisions that the old cluster may have
-        // used.
+        // Skip the revisions that the old cluster may have used since the backup.
         final long skipped = (ageMs(takenAtMs) + MARGIN_MS) * REVISIONS_PER_MS;
         final StateLabel label = Backup.labelOf(taken.group(), taken.version().restored(takenAtMs, skipped));
         final RecordFile file = new RecordFile(new FileDisk(staging, Runnable::run), RecordFiles.nameOf(label.group()));

@@ -57,32 +57,6 @@ public record RateSample(
     static final double MEDIAN = 0.5;
     static final double NEARLY_ALL = 0.99;
 
-    /** A sample of a node without clients. */
-    public RateSample(
-            final long atMs,
-            final long rotations,
-            final Long rotationP50Us,
-            final Long rotationP99Us,
-            final Long safeP50Us,
-            final Long safeP99Us,
-            final long sentMessages,
-            final long deliveredMessages,
-            final long deliveredBytes,
-            final int backlogMessages) {
-        this(
-                atMs,
-                rotations,
-                rotationP50Us,
-                rotationP99Us,
-                safeP50Us,
-                safeP99Us,
-                sentMessages,
-                deliveredMessages,
-                deliveredBytes,
-                backlogMessages,
-                ServiceSample.NONE);
-    }
-
     /** The counters at one moment. */
     record Reading(
             long atMs,

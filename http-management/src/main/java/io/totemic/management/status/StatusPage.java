@@ -97,8 +97,7 @@ public final class StatusPage {
         final Map<String, List<String>> nodesByVersion = new TreeMap<>();
         view.nodes().stream().filter(StatusView.Node::isUp).forEach(node -> nodesByVersion
                 .computeIfAbsent(
-                        node.version() == null ? "unknown (probably before 0.5)" : Shown.text(node.version()),
-                        any -> new ArrayList<>())
+                        node.version() == null ? "unknown" : Shown.text(node.version()), any -> new ArrayList<>())
                 .add(String.valueOf(node.nodeId())));
         nodesByVersion.forEach((version, nodes) -> text.indented(
                 "version " + version + (nodes.size() == 1 ? " on node " : " on nodes ") + String.join(" ", nodes)));

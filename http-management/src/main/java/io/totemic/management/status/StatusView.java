@@ -80,12 +80,7 @@ public record StatusView(
      * @param mayFailWithDevice the same if the quorum device votes for the others; null unless it votes now
      */
     @JsonPropertyOrder({"state", "sinceMs", "explanation", "mayFail", "mayFailWithDevice"})
-    public record Quorum(String state, long sinceMs, String explanation, Integer mayFail, Integer mayFailWithDevice) {
-        /** Without a quorum device. */
-        public Quorum(final String state, final long sinceMs, final String explanation, final Integer mayFail) {
-            this(state, sinceMs, explanation, mayFail, null);
-        }
-    }
+    public record Quorum(String state, long sinceMs, String explanation, Integer mayFail, Integer mayFailWithDevice) {}
 
     /**
      * A node.
@@ -94,7 +89,7 @@ public record StatusView(
      * @param sinceMs since when it has been on the ring, or absent; 0 if that is not known
      * @param isSeen whether it has been on the ring since this node started
      * @param isKeeper whether it is a keeper; for an absent node, whether this node has last seen it as one
-     * @param version such as {@code 0.5.0 (1cdd8fcd)}; null if the node is absent or does not say it, as before 0.5
+     * @param version such as {@code 0.5.0 (1cdd8fcd)}; null if the node is absent or has not said it
      */
     @JsonPropertyOrder({"nodeId", "name", "addresses", "votes", "isUp", "sinceMs", "isSeen", "isKeeper", "version"})
     public record Node(
@@ -107,30 +102,6 @@ public record StatusView(
             boolean isSeen,
             boolean isKeeper,
             String version) {
-        /** A node of an unknown version. */
-        public Node(
-                final long nodeId,
-                final String name,
-                final List<String> addresses,
-                final int votes,
-                final boolean isUp,
-                final long sinceMs,
-                final boolean isSeen,
-                final boolean isKeeper) {
-            this(nodeId, name, addresses, votes, isUp, sinceMs, isSeen, isKeeper, null);
-        }
-
-        /** A node that is not known to be a keeper. */
-        public Node(
-                final long nodeId,
-                final String name,
-                final List<String> addresses,
-                final int votes,
-                final boolean isUp,
-                final long sinceMs,
-                final boolean isSeen) {
-            this(nodeId, name, addresses, votes, isUp, sinceMs, isSeen, false);
-        }
 
         /** How sentences call it. */
         String title() {
@@ -208,21 +179,5 @@ public record StatusView(
         changes = List.copyOf(changes);
         warnings = List.copyOf(warnings);
         budgets = budgets == null ? List.of() : List.copyOf(budgets);
-    }
-
-    /** Without budgets. */
-    public StatusView(
-            final String verdict,
-            final String level,
-            final long atMs,
-            final long node,
-            final Ring ring,
-            final Quorum quorum,
-            final List<Node> nodes,
-            final List<String> links,
-            final List<Group> groups,
-            final List<Change> changes,
-            final List<String> warnings) {
-        this(verdict, level, atMs, node, ring, quorum, nodes, links, groups, changes, warnings, List.of());
     }
 }

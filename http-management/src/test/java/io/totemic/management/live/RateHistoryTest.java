@@ -39,7 +39,8 @@ final class RateHistoryTest {
                 OrfToken.draft(NodeId.of(1), RING).backlogMessages(9).build());
         history.measure(3_000, 2 * SECOND_NS);
 
-        assertThat(history.latest()).isEqualTo(new RateSample(3_000, 0, null, null, null, null, 0, 6, 30, 9));
+        assertThat(history.latest())
+                .isEqualTo(new RateSample(3_000, 0, null, null, null, null, 0, 6, 30, 9, ServiceSample.NONE));
     }
 
     @Test

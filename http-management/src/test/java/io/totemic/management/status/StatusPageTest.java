@@ -252,7 +252,7 @@ final class StatusPageTest {
                      2  db2  10.0.0.2   1 vote   up for 3 h 20 min
                      3       10.0.0.3   1 vote   absent for 4 min
                   version %s on node 1
-                  version unknown (probably before 0.5) on node 2
+                  version unknown on node 2
 
                 Quorum
                   yes for 3 h 20 min: 2 of 3 votes are present, at least the quorum of 2

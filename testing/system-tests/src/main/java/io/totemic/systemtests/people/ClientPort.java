@@ -7,6 +7,7 @@ package io.totemic.systemtests.people;
 import io.totemic.Totemic;
 import io.totemic.management.ManagementServer;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.access.AccessSettings;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.topic.ReplicatedTopic;
@@ -26,7 +27,7 @@ final class ClientPort {
                 totemic, MailClient.TOPIC, TopicSettings.of(String.class).withMaxEvents(1_000_000));
         ManagementServer.serve(
                 totemic,
-                new ManagementSettings("127.0.0.1", port, VIEW_TIMEOUT)
+                new ManagementSettings("127.0.0.1", port, VIEW_TIMEOUT, AccessSettings.READ_ONLY)
                         .withClientTokenFile(Path.of(MailClient.TOKEN_FILE)));
         return "serving";
     }
