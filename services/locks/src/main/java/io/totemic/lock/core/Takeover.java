@@ -122,7 +122,7 @@ public final class Takeover {
         quorum = Quorum.UNCOUNTED;
     }
 
-    /** The votes are counted. {@code leasesEndNs} is empty unless the ring is primary, and all members promise. */
+    /** The votes are counted. {@code leasesEndNs} is empty if the ring is not primary, or a delay was given. */
     public void onCounted(final boolean isPrimary, final OptionalLong leasesEndNs) {
         Invariants.check(isPrimary || leasesEndNs.isEmpty(), "only a primary ring can say when leases end");
         quorum = isPrimary ? Quorum.PRIMARY : Quorum.NOT_PRIMARY;

@@ -295,9 +295,7 @@ final class RingWatch<M> {
         return node.membershipTimeout().toCompletableFuture().getNow(null);
     }
 
-    /**
-     * Empty if the delay is counted from the ring, because the application has given it or a member promises nothing.
-     */
+    /** Empty without a primary ring, and if the application has given a delay, which is counted from the ring. */
     private Optional<LeaseTerm.Takeover> promised() {
         return givenDelay == null && isPrimary ? lease().takeover() : Optional.empty();
     }

@@ -8,6 +8,7 @@ import static io.totemic.lock.LockTable.Mode.EXCLUSIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.lock.LockTable;
+import io.totemic.lock.Locks;
 import io.totemic.lock.Locks.Attempt;
 import io.totemic.lock.Locks.Held;
 import io.totemic.lock.engine.LockType;
