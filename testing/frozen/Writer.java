@@ -271,7 +271,8 @@ final class Writer {
             }
             join(dead.put(half, "first"));
             await(() -> isIdle(dead));
-            join(dead.put(half, "second")); // since 0.7
+            check(join(dead.put(half, "second")), "the dead job was not replaced"); // since 0.7
+            note(half + ".replaced", "second"); // since 0.7
             join(failed.put(half, "failed"));
             join(claimed.put(half, "claimed"));
             await(() -> isIdle(dead) && isIdle(failed));

@@ -173,8 +173,8 @@ record Contents(EmbeddedNode node, Notes notes) {
         assertThat(join(queue("dead").dead()))
                 .allSatisfy(job -> assertThat(job.error()).contains("no luck"))
                 .allSatisfy(job -> assertThat(job.attempts()).isOne())
-                .allSatisfy(job ->
-                        assertThat(job.value()).isEqualTo(notes.halvesSince(7).contains(job.id()) ? "second" : "first"))
+                .allSatisfy(job -> assertThat(job.value())
+                        .isEqualTo(notes.last(job.id() + ".replaced").orElse("first")))
                 .extracting(DeadJob::id)
                 .containsExactlyInAnyOrderElementsOf(halves);
         assertThat(join(queue("failed").counts()))
