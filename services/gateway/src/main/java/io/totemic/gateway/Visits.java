@@ -121,7 +121,7 @@ final class Visits implements LockScope.Holding {
                 case ABSENT -> lost.add(name);
                 case DISPLACED -> onDisplaced(name, attached.state, hasLocksIn);
                 case REVOKED -> endedBecause = Optional.of(REVOKED);
-                default -> {}
+                case ATTACHING -> {}
             }
             if (attached.state.isClosed() && !attached.visit.standing().isFinal()) {
                 // Its actor may have stopped before it has heard of the visit.
