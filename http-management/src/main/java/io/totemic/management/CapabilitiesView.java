@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Body of {@code GET /cluster/capabilities}: the levels of a node and its ring, and the numbers of the capabilities that
- * they stand for. They differ while a cluster is being upgraded.
+ * Body of {@code GET /cluster/capabilities}: the levels of a node and its ring, and the numbers of the capabilities
+ * that they stand for. They differ while a cluster is being upgraded.
  *
  * @param node the node that answers
  * @param ownLevel the level of that node, such as 0.7

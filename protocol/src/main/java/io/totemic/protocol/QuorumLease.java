@@ -73,7 +73,7 @@ public final class QuorumLease {
                 && term.value().isPromisedOn(ring);
     }
 
-    /** When locks of lost nodes may be granted; empty if a member of the last primary ring makes no promises. */
+    /** When locks of lost nodes may be granted; empty before the first primary ring. */
     @InternalApi
     public Optional<LeaseTerm.Takeover> takeover() {
         return term.value().basis().takeover();

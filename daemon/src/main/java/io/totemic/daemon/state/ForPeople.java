@@ -71,7 +71,6 @@ final class ForPeople {
         if (item.path("isLeftToKeepers").asBoolean() && item.path("isServing").asBoolean()) {
             row.put("reason", "only keepers have it open");
         }
-        // Nodes of earlier builds tell only the bytes of maps.
         row.put(
                 "size",
                 sizeOf(

@@ -118,6 +118,10 @@ final class PublicApi {
         return lines;
     }
 
+    boolean has(final String type) {
+        return types.containsKey(type);
+    }
+
     /** Members of the API that mention an internal type: nobody could rely on them. */
     Set<String> leaks() {
         return leaks;

@@ -53,8 +53,9 @@ final class PublicApiTest {
         lost.removeAll(promisesIn(api.lines(), Manual.of(last)));
         final String changelog = Files.readString(Released.HOME.resolve("CHANGELOG.md"));
         final Manual steps = new Manual(List.of(changelog.substring(0, changelog.indexOf("\n## " + last.version()))));
-        lost.removeIf(promise ->
-                steps.showsType(promise.type()) && (promise.member().isEmpty() || steps.shows(promise.name())));
+        lost.removeIf(promise -> api.has(promise.outerType())
+                ? steps.showsType(promise.type()) && (promise.member().isEmpty() || steps.shows(promise.name()))
+                : steps.showsType(promise.outerType()));
         assertThat(lost)
                 .as("removed or changed, and not named in the changelog")
                 .isEmpty();
@@ -62,6 +63,10 @@ final class PublicApiTest {
 
     /** A type, or a member such as {@code get(K): V}. */
     private record Promise(String type, String member) {
+        String outerType() {
+            return type.replaceFirst("\\$.*", "");
+        }
+
         String name() {
             return member.replaceFirst("^(static )?(<.*?>(?=\\w+\\())?(\\w+).*", "$3");
         }
