@@ -4,16 +4,13 @@
  */
 package io.totemic.management;
 
-import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Timer;
-import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
 import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -27,10 +24,8 @@ final class HistogramTimer {
     private static final double NS_PER_S = TimeUnit.SECONDS.toNanos(1);
 
     private final Timer timer;
-    private final List<Meter> meters = new ArrayList<>();
     private final long[] boundsNs;
     private final long[] counts;
-    private volatile HistogramDataPointSnapshot latest;
     private double sumNs;
 
     /** The name ends with the unit. */
@@ -40,49 +35,26 @@ final class HistogramTimer {
             final List<Tag> tags,
             final String help,
             final HistogramDataPointSnapshot first) {
-        latest = first;
         final ClassicHistogramBuckets buckets = first.getClassicBuckets();
         counts = new long[buckets.size()];
         boundsNs = IntStream.range(0, counts.length - 1)
                 .mapToLong(i -> Math.round(buckets.getUpperBound(i) * NS_PER_S))
                 .toArray();
         final String withoutUnit = name.substring(0, name.length() - UNIT.length());
-        final boolean addsUnit = addsUnit(registry, withoutUnit);
-        timer = Timer.builder(addsUnit ? name : withoutUnit)
+        timer = Timer.builder(withoutUnit)
                 .tags(tags)
                 .description(help)
                 .serviceLevelObjectives(IntStream.range(0, boundsNs.length)
                         .mapToObj(i -> Duration.ofNanos(boundsNs[i]))
                         .toArray(Duration[]::new))
                 .register(registry);
-        meters.add(timer);
-        if (!addsUnit) {
-            // Such a registry may count in another unit, but dashboards may still use this name.
-            meters.add(FunctionTimer.builder(
-                            name, this, self -> self.latest.getCount(), self -> self.latest.getSum(), TimeUnit.SECONDS)
-                    .tags(tags)
-                    .description(help)
-                    .register(registry));
-        }
     }
 
-    /** Whether the registry publishes both spellings of the name as the same one, as that of Prometheus does. */
-    private static boolean addsUnit(final MeterRegistry registry, final String withoutUnit) {
-        if (registry instanceof CompositeMeterRegistry composite) {
-            return composite.getRegistries().stream().anyMatch(each -> addsUnit(each, withoutUnit));
-        }
-        final var convention = registry.config().namingConvention();
-        return convention
-                .name(withoutUnit, Meter.Type.TIMER)
-                .equals(convention.name(withoutUnit + UNIT, Meter.Type.TIMER));
-    }
-
-    List<Meter> meters() {
-        return meters;
+    Meter meter() {
+        return timer;
     }
 
     void update(final HistogramDataPointSnapshot now) {
-        latest = now;
         final long[] gained = new long[counts.length];
         double leastNs = 0;
         double spanNs = 0;

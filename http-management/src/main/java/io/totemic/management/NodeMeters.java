@@ -37,7 +37,7 @@ public final class NodeMeters implements MeterBinder {
 
     private record Series(String name, List<Tag> tags) {}
 
-    private record Reading(List<Meter> meters, Consumer<DataPointSnapshot> update) {}
+    private record Reading(Meter meter, Consumer<DataPointSnapshot> update) {}
 
     private final Totemic totemic;
 
@@ -116,7 +116,7 @@ public final class NodeMeters implements MeterBinder {
         }
         before.forEach((series, reading) -> {
             if (!now.containsKey(series)) {
-                reading.meters.forEach(registry::remove);
+                registry.remove(reading.meter);
             }
         });
         return now;
@@ -126,7 +126,7 @@ public final class NodeMeters implements MeterBinder {
             final MeterRegistry registry, final Series series, final String help, final DataPointSnapshot first) {
         if (first instanceof HistogramDataPointSnapshot histogram) {
             final HistogramTimer timer = new HistogramTimer(registry, series.name, series.tags, help, histogram);
-            return new Reading(timer.meters(), point -> timer.update((HistogramDataPointSnapshot) point));
+            return new Reading(timer.meter(), point -> timer.update((HistogramDataPointSnapshot) point));
         }
         final AtomicReference<DataPointSnapshot> latest = new AtomicReference<>(first);
         final Meter meter;
@@ -145,6 +145,6 @@ public final class NodeMeters implements MeterBinder {
                     .description(help)
                     .register(registry);
         }
-        return new Reading(List.of(meter), latest::set);
+        return new Reading(meter, latest::set);
     }
 }

@@ -40,16 +40,17 @@ final class HistogramTimerTest {
                         "totemic_ring_rotation_seconds_bucket{le=\"0.001\"} 3",
                         "totemic_ring_rotation_seconds_bucket{le=\"0.01\"} 4",
                         "totemic_ring_rotation_seconds_count 5");
-        assertThat(registry.get(NAME).timer().totalTime(TimeUnit.SECONDS)).isCloseTo(3.007, within(1e-6));
+        assertThat(registry.get("totemic.ring.rotation").timer().totalTime(TimeUnit.SECONDS))
+                .isCloseTo(3.007, within(1e-6));
     }
 
     @Test
-    void shouldLeaveTheUnitToOtherRegistriesAndKeepTheFormerName() {
+    void shouldLeaveTheUnitToOtherRegistries() {
         final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
         new HistogramTimer(registry, NAME, List.of(), "Help.", histogram(0, 0, 0, 0)).update(histogram(0.006, 2, 1, 0));
 
         assertThat(registry.get("totemic.ring.rotation").timer().count()).isEqualTo(3);
-        assertThat(registry.get(NAME).functionTimer().count()).isEqualTo(3);
+        assertThat(registry.find(NAME).meters()).isEmpty();
     }
 }
