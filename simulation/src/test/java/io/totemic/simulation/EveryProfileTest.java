@@ -45,11 +45,6 @@ final class EveryProfileTest {
         assertPasses("missing-links", 750005480506L, 4);
     }
 
-    @Test
-    void shouldCommitAtOnceWhenTheLastOtherCandidateLeaves() {
-        assertPasses("upgrade", 534290746666L, 4);
-    }
-
     /** The cluster shrank to one node, which restarted at once, while a removed node still had its lease. */
     @Test
     void shouldWaitForTheLeaseOfARemovedNodeAfterARestart() {

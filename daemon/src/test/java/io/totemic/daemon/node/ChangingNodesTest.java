@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,11 +56,47 @@ final class ChangingNodesTest {
         nodes.values().forEach(RunningNode::stop);
     }
 
-    @Test
-    void shouldLoseNothingAndKeepTheRing() throws Exception {
+    @BeforeEach
+    void choosePort() throws Exception {
         try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             port = socket.getLocalPort();
         }
+    }
+
+    /** Each restarted node first takes over the shorter nodelist of the other, so none lists the new node. */
+    @Test
+    void shouldAdmitANodeThatWasAddedByARollingRestart() throws Exception {
+        start(config(0, 1), 1);
+        awaitRing(1);
+        final ClusterConfig two = config(0, 1, 2);
+        get(NodeServices.of(nodes.get(1).totemic()).reconfigure(two));
+        start(two, 2);
+        awaitRoster(2, 1, 2);
+
+        final ClusterConfig three = config(0, 1, 2, 3);
+        for (int id = 1; id <= 2; id++) {
+            nodes.remove(id).stop();
+            start(three, id);
+            awaitRing(1, 2);
+        }
+        awaitRoster(3, 1, 2);
+        start(three, 3);
+
+        awaitRing(1, 2, 3);
+    }
+
+    private void awaitRoster(final int size, final int... ids) {
+        for (final int id : ids) {
+            Waits.awaitUntil(() -> get(nodes.get(id).totemic().quorum().status())
+                            .roster()
+                            .votes()
+                            .size()
+                    == size);
+        }
+    }
+
+    @Test
+    void shouldLoseNothingAndKeepTheRing() throws Exception {
         final ClusterConfig three = config(0, 1, 2, 3);
         for (int id = 1; id <= 3; id++) {
             start(three, id);

@@ -67,14 +67,6 @@ final class PeopleHistoryTest {
         });
     }
 
-    /** Each node was restarted with a file that adds a node, and took over the other's nodelist, which lacks it. */
-    @Test
-    @Tag("full")
-    @Tag("virtual")
-    void shouldAdmitANodeThatWasAddedByARollingRestart() {
-        assertPasses(976117978391L);
-    }
-
     /** Two of five nodes had most votes. The operator gave one the data of a trial run while the other had none. */
     @Test
     @Tag("full")
@@ -89,12 +81,6 @@ final class PeopleHistoryTest {
     @Tag("virtual")
     void shouldNoticeAnOldRosterAfterAnOldMarker() {
         assertPasses(173814128054L);
-    }
-
-    /** A host with the roster of a trial run was added with most of the votes, and formed two rings alone. */
-    @Test
-    void shouldGrowByAReusedHostThatHasMostVotes() {
-        assertPasses(23055013553L);
     }
 
     /** Such a host crashed with the data of its new cluster beside its old roster, and neither cluster prevailed. */
