@@ -7,6 +7,7 @@ package io.totemic.daemon.frozen;
 import static io.totemic.daemon.frozen.Contents.join;
 import static io.totemic.waits.Waits.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.totemic.daemon.state.DataCommand;
 import io.totemic.embedded.EmbeddedNode;
@@ -25,56 +26,74 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 
 /** Today's nodes start on what each release has stored. A failure here means that an upgrade would lose data. */
 @Tag("full")
-@Timeout(180)
 final class FrozenDataTest {
 
     /** Where the rings of frozen clusters begin. No clock gives so high a number. */
     private static final long FIRST_RING = 1L << 44;
 
+    /** The cases mostly wait, for rings and for first locks. */
+    private static final ExecutorService CLUSTERS = Executors.newFixedThreadPool(3);
+
     @TempDir
-    Path directory;
+    static Path directories;
 
-    static List<FrozenData> applications() throws IOException {
-        return having("application/notes");
+    private interface Case {
+        /** The directory has a copy of the archive. */
+        void run(Path directory) throws Exception;
     }
 
-    static List<FrozenData> daemons() throws IOException {
-        return having("daemons/1/keys");
+    @AfterAll
+    static void endClusters() {
+        CLUSTERS.shutdownNow();
     }
 
-    static List<FrozenData> adopted() throws IOException {
-        return having("adopted/1/.*/adopted");
+    @TestFactory
+    List<DynamicTest> shouldGoOnWithWhatEachReleaseHasStored() throws IOException {
+        final List<DynamicTest> tests = new ArrayList<>();
+        tests.addAll(start("application/notes", FrozenDataTest::goOnWithAnApplication));
+        tests.addAll(start("daemons/1/keys", FrozenDataTest::goOnWithDaemons));
+        tests.addAll(start("application/backup", directory -> restore(directory, "application")));
+        tests.addAll(start("daemons/backup", directory -> restore(directory, "daemons")));
+        tests.addAll(start("adopted/1/.*/adopted", FrozenDataTest::takeAdoptedStatesIntoANewCluster));
+        return tests;
     }
 
-    static Stream<Arguments> backups() throws IOException {
-        return Stream.concat(
-                having("application/backup").stream().map(data -> Arguments.of(data, "application")),
-                having("daemons/backup").stream().map(data -> Arguments.of(data, "daemons")));
-    }
-
-    /** With {@code -Dfrozen=0.6}, only that archive is tested. */
-    private static List<FrozenData> having(final String file) throws IOException {
-        return FrozenData.having(file).stream()
+    /** Starts the case on each archive that has this file. Its test waits for the result. */
+    private static List<DynamicTest> start(final String file, final Case test) throws IOException {
+        final List<FrozenData> archives = FrozenData.having(file);
+        assertThat(archives).as("archives with " + file).isNotEmpty();
+        return archives.stream()
+                // With -Dfrozen=0.6, only that archive is tested.
                 .filter(data -> data.name().matches(System.getProperty("frozen", ".*")))
+                .map(data -> {
+                    final Future<?> result = CLUSTERS.submit(() -> {
+                        final Path directory = Files.createTempDirectory(directories, data.name());
+                        data.copyTo(directory);
+                        test.run(directory);
+                        return null;
+                    });
+                    final String name = file + " of " + data;
+                    return DynamicTest.dynamicTest(name, () -> assertThatCode(() -> result.get(180, TimeUnit.SECONDS))
+                            .as(name)
+                            .doesNotThrowAnyException());
+                })
                 .toList();
     }
 
-    @ParameterizedTest
-    @MethodSource("applications")
-    void shouldGoOnWithTheDirectoriesOfAnApplication(final FrozenData data) throws Exception {
-        data.copyTo(directory);
+    private static void goOnWithAnApplication(final Path directory) throws Exception {
         final Path stored = directory.resolve("application");
         final Notes notes = Notes.of(stored);
         final List<String> lines = new ArrayList<>(notes.halvesSince(2));
@@ -108,10 +127,7 @@ final class FrozenDataTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("daemons")
-    void shouldGoOnWithTheDirectoriesOfDaemons(final FrozenData data) throws Exception {
-        data.copyTo(directory);
+    private static void goOnWithDaemons(final Path directory) throws Exception {
         final Path stored = directory.resolve("daemons");
         final Notes notes = Notes.of(stored);
         final boolean hadClients = !notes.halvesSince(4).isEmpty();
@@ -120,7 +136,7 @@ final class FrozenDataTest {
         final long ring;
         try (ThawedCluster cluster = new ThawedCluster(stored, 3, settings)) {
             ring = assertRingAfter(cluster, FIRST_RING);
-            assertNextKeyIsActive(cluster);
+            assertNextKeyIsActive(cluster, directory);
             if (hadClients) {
                 cluster.nodes().forEach(node -> new Contents(node, notes).assertCommon());
                 assertThat(lockToken(cluster.first())).isGreaterThan(notes.place("lock"));
@@ -130,7 +146,7 @@ final class FrozenDataTest {
 
         try (ThawedCluster cluster = new ThawedCluster(stored, 3, settings)) {
             assertRingAfter(cluster, ring);
-            assertNextKeyIsActive(cluster);
+            assertNextKeyIsActive(cluster, directory);
             if (hadClients) {
                 final Contents contents = new Contents(cluster.first(), notes);
                 takeFurther(contents);
@@ -140,10 +156,7 @@ final class FrozenDataTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("backups")
-    void shouldRestoreABackup(final FrozenData data, final String of) throws Exception {
-        data.copyTo(directory);
+    private static void restore(final Path directory, final String of) throws Exception {
         final Notes notes = Notes.of(directory.resolve(of));
         final Path restored = directory.resolve("restored");
         final String backup = directory.resolve(of).resolve("backup").toString();
@@ -166,10 +179,7 @@ final class FrozenDataTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("adopted")
-    void shouldTakeAdoptedStatesIntoANewCluster(final FrozenData data) throws Exception {
-        data.copyTo(directory);
+    private static void takeAdoptedStatesIntoANewCluster(final Path directory) throws Exception {
         // The new node's rings must be ahead of the clock too, or it asks for a restart.
         final ByteBuffer ring = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         Files.write(
@@ -224,7 +234,7 @@ final class FrozenDataTest {
         notes.last("cluster").ifPresent(identity -> assertThat(roster.cluster()).hasToString(identity));
     }
 
-    private void assertNextKeyIsActive(final ThawedCluster cluster) throws IOException {
+    private static void assertNextKeyIsActive(final ThawedCluster cluster, final Path directory) throws IOException {
         final int next = new ClusterKey(Files.readAllBytes(directory.resolve("authkey.next"))).keyId();
         for (final EmbeddedNode node : cluster.nodes()) {
             final KeyStatus status = join(node.totemic().keys().status());

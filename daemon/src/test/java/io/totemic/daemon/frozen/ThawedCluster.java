@@ -21,6 +21,13 @@ final class ThawedCluster implements AutoCloseable {
     private final List<EmbeddedNode> nodes = new ArrayList<>();
 
     ThawedCluster(final Path cluster, final int size, final String settings) throws IOException {
+        // Two clusters that start at once could be given the same free port.
+        synchronized (ThawedCluster.class) {
+            start(cluster, size, settings);
+        }
+    }
+
+    private void start(final Path cluster, final int size, final String settings) throws IOException {
         final String[] peers = Loopback.freePorts(size).stream()
                 .map(port -> Loopback.FIRST + ":" + port)
                 .toArray(String[]::new);
