@@ -130,6 +130,8 @@ public final class StateUpgradeScenario extends Scenario {
             claimOneIdentity(site);
             restartAll(site, current);
             for (final int node : NODES) {
+                // These applications hold only what they open, and each state needs most of them.
+                site.call(node, "NEW").ask();
                 load(site, node);
             }
             awaitWork(site);
