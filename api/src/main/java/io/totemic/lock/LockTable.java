@@ -198,7 +198,7 @@ public final class LockTable {
     }
 
     static void check(final String key, final Duration patience) {
-        if (key.isEmpty() || key.length() > KEY_LENGTH_MAX) {
+        if (Objects.requireNonNull(key, "the key of a lock").isEmpty() || key.length() > KEY_LENGTH_MAX) {
             throw new IllegalArgumentException(
                     "the key of a lock has " + key.length() + " characters, must have 1 to " + KEY_LENGTH_MAX);
         }
@@ -206,7 +206,7 @@ public final class LockTable {
             throw new IllegalArgumentException("the key of a lock has half of a surrogate pair, which cannot be sent");
         }
         if (patience != null && patience.isNegative()) {
-            throw new IllegalArgumentException("patience is " + patience + ", must not be negative");
+            throw new IllegalArgumentException("the timeout is " + patience + ", must not be negative");
         }
     }
 

@@ -61,10 +61,15 @@ final class CallRecords {
 
     /** A request was refused before any of its calls was made. */
     void onRefused(final Caller caller, final StatusCode status) {
+        onRefused(caller, status, reasonOf(status));
+    }
+
+    /** The same for a reason that the status does not tell. */
+    void onRefused(final Caller caller, final StatusCode status, final String reason) {
         meter.onRefused(status.intValue());
         // Behind a balancer, this is how a client finds its node.
         if (!status.equals(StatusCodes.MISDIRECTED_REQUEST)) {
-            warn(caller, "Refused a request from " + caller + ": " + reasonOf(status));
+            warn(caller, "Refused a request from " + caller + ": " + reason);
         }
     }
 

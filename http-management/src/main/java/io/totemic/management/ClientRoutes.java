@@ -117,6 +117,10 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
 
         private CompletionStage<Reply> refuse(final HttpResponse response) {
             records.onRefused(caller(), response.status());
+            return answerWith(response);
+        }
+
+        private CompletionStage<Reply> answerWith(final HttpResponse response) {
             return CompletableFuture.completedFuture(new Reply(response, budget.open(ClientBudget.Use.HTTP)));
         }
 
@@ -130,7 +134,9 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
                 return refuse(JsonAnswers.error(StatusCodes.BAD_REQUEST, invalid.getMessage()));
             }
             if (OutdatedClients.haveSent(request, calls, isBatch, forms.orElseThrow())) {
-                return refuse(OutdatedClients.refusal());
+                final HttpResponse refusal = OutdatedClients.refusal();
+                records.onRefused(caller(), refusal.status(), OutdatedClients.REASON);
+                return answerWith(refusal);
             }
             if (!room.tryToServe(purposeOf(calls))) {
                 return refuse(JsonAnswers.error(

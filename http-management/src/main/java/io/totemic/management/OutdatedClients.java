@@ -22,6 +22,10 @@ final class OutdatedClients {
 
     static final String HEADER = "user-agent";
 
+    static final String REASON =
+            "this client is of a release before 0.6, which this node does not serve: upgrade the client to 0.6 or"
+                    + " later";
+
     private OutdatedClients() {}
 
     static boolean haveSent(
@@ -42,9 +46,6 @@ final class OutdatedClients {
 
     /** With this status, those clients give up at once, and show the sentence. */
     static HttpResponse refusal() {
-        return JsonAnswers.error(
-                StatusCodes.FORBIDDEN,
-                "this client is of a release before 0.6, which this node does not serve: upgrade the client to 0.6 or"
-                        + " later");
+        return JsonAnswers.error(StatusCodes.FORBIDDEN, REASON);
     }
 }

@@ -18,6 +18,7 @@ import io.totemic.memory.HeapShares;
 import io.totemic.protocol.LeaseTerm;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
+import io.totemic.settings.ClaimedLevel;
 import io.totemic.settings.LinkSettings;
 import io.totemic.settings.NodeSettings;
 import io.totemic.spi.NodeResources;
@@ -88,6 +89,7 @@ record NodeLaunch(
         // Only now is the directory locked and migrated.
         final FileKeyStore keyStore = new FileKeyStore(
                 stateDirectory, config.protection().key(), WriteExecutors.of(blocking, terminated::isDone));
+        ClaimedLevel.noticeOf(unprotected.membership().level()).ifPresent(TOTEM::info);
         final NodeSettings settings = keys.isEmpty()
                 ? unprotected
                 : unprotected.with(new NodeSettings.Protection(

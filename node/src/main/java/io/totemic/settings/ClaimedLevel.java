@@ -5,6 +5,7 @@
 package io.totemic.settings;
 
 import io.totemic.protocol.Level;
+import java.util.Optional;
 
 /**
  * The level that a node announces: that of its build, unless a system property holds it at the previous release. Its
@@ -24,6 +25,14 @@ public final class ClaimedLevel {
      */
     static Level ofThisNode() {
         return of(System.getProperty(PROPERTY, Level.CURRENT.toString()));
+    }
+
+    /** Why the rings of a node with this level lack what is new in its build; empty if they need not. */
+    public static Optional<String> noticeOf(final Level claimed) {
+        return claimed == Level.CURRENT
+                ? Optional.empty()
+                : Optional.of("This node holds its ring at level " + claimed + ", because of -D" + PROPERTY
+                        + ". Restart it without that option to use what is new in " + Level.CURRENT);
     }
 
     static Level of(final String claimed) {

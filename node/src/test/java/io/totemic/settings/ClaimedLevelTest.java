@@ -20,6 +20,12 @@ class ClaimedLevelTest {
         assertThat(ClaimedLevel.of("0.7")).isEqualTo(Level.V0_7);
     }
 
+    @Test
+    void shouldSayWhenANodeHoldsItsRingDown() {
+        assertThat(ClaimedLevel.noticeOf(Level.CURRENT)).isEmpty();
+        assertThat(ClaimedLevel.noticeOf(Level.V0_6).orElseThrow()).contains("level 0.6", "-Dtotemic.capabilities");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"0.5", "0.8", "0.6.0", "none", "0,1,2", ""})
     void shouldRefuseAnyOtherValueWithTheRemedy(final String value) {

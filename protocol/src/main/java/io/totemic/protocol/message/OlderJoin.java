@@ -35,6 +35,6 @@ public record OlderJoin(
 
     private String sentence(final String runs, final String remedy) {
         return "node " + sender + " is refused: it runs " + runs + ", and this node shares a ring only with "
-                + Level.OLDEST + " or later. " + remedy + ", or take this node back to " + Level.OLDEST;
+                + Level.OLDEST + " or later. " + remedy + ", or start this node with " + Level.OLDEST;
     }
 }

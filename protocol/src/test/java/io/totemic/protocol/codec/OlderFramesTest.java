@@ -45,7 +45,7 @@ class OlderFramesTest {
         assertThat(join.sentence())
                 .startsWith("node 3 is refused: it runs " + runs + ", and")
                 .contains(remedy)
-                .endsWith("take this node back to 0.6");
+                .endsWith("start this node with 0.6");
     }
 
     @Test
