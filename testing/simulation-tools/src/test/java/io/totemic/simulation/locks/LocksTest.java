@@ -74,7 +74,7 @@ final class LocksTest {
                 .hasMessage("the key of a lock has 0 characters, must have 1 to 1024");
         assertThatThrownBy(() -> locks.acquire("a", SHARED, Duration.ofMillis(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("patience is PT-0.001S, must not be negative");
+                .hasMessage("the timeout is PT-0.001S, must not be negative");
     }
 
     private static PerNode<LockTable.Command> tables(final SimulatedCluster cluster) {
