@@ -55,10 +55,14 @@ final class MailClients implements AutoCloseable {
 
     /** Waits until each client has used each service again. */
     void awaitWork() throws InterruptedException {
-        for (final NodeProcess process : processes) {
-            for (final String word : List.of("WRITTEN", "HELD", "QUEUED", "HEARD")) {
-                process.await(word, process.count(word) + CALLS_OF_A_STEP);
-            }
+        record Goal(NodeProcess process, String word, int count) {}
+        // All counts are taken first, because the clients take turns at one lock.
+        final List<Goal> goals = processes.stream()
+                .flatMap(process -> Stream.of("WRITTEN", "HELD", "QUEUED", "HEARD")
+                        .map(word -> new Goal(process, word, process.count(word) + CALLS_OF_A_STEP)))
+                .toList();
+        for (final Goal goal : goals) {
+            goal.process.await(goal.word, goal.count);
         }
     }
 
