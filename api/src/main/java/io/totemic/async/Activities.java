@@ -34,6 +34,7 @@ public final class Activities {
     private record Activity(Kind kind, BooleanSupplier isOver, Supplier<? extends CompletionStage<?>> stop) {}
 
     private final Set<Activity> all = new LinkedHashSet<>();
+    private final CalledWrites writes = new CalledWrites();
     private int pruneAt = PRUNED_FROM;
     private volatile boolean isStopping;
     private volatile boolean hasFramework;
@@ -69,6 +70,11 @@ public final class Activities {
         return CompletableFuture.allOf(chosen.stream()
                 .map(each -> each.stop.get().toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** The writes that the close of this node or client waits for. */
+    public CalledWrites writes() {
+        return writes;
     }
 
     /** Whether the application is shutting down. */

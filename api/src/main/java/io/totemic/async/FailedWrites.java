@@ -7,6 +7,8 @@ package io.totemic.async;
 import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -15,8 +17,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Logs the writes to one state that fail in a future, because nothing tells whether anybody reads that future. Safe
- * from any thread.
+ * Sees to it that no write to one state fails unnoticed in a future. It logs the failure, and counts the write among
+ * those of its owners and of the calling thread. Safe from any thread.
  */
 @InternalApi
 public final class FailedWrites {
@@ -25,32 +27,58 @@ public final class FailedWrites {
 
     private final String state;
     private final LongSupplier clock;
+    private final List<CalledWrites> owners;
     private long nextLineNs;
     private long leftOut;
 
     /** For example, for the kind "queue" and the name "mails". */
-    public FailedWrites(final String kind, final String name) {
-        this(kind, name, System::nanoTime);
+    public FailedWrites(final String kind, final String name, final CalledWrites... owners) {
+        this(kind, name, System::nanoTime, owners);
     }
 
-    FailedWrites(final String kind, final String name, final LongSupplier clock) {
+    FailedWrites(final String kind, final String name, final LongSupplier clock, final CalledWrites... owners) {
+        this.owners = List.of(owners);
         state = kind + " " + Shown.text(name);
         this.clock = clock;
         nextLineNs = clock.getAsLong();
     }
 
-    /** Returns its argument, which the caller can give up as before. */
+    /** Call this on the thread that has called the write. The caller can give up the result as it could the write. */
     public <T> CompletionStage<T> watch(final CompletionStage<T> write) {
-        if (write instanceof Reply<T> reply) {
-            reply.discountDependant();
+        final List<CalledWrites.Write> counted = new ArrayList<>(owners.size() + 1);
+        owners.forEach(owner -> count(owner, counted));
+        count(CalledWrites.ofThread(), counted);
+        final Reply<T> reply = write instanceof Reply<T> same ? same : replyOf(write);
+        reply.discountDependant();
+        final var unused = reply.whenComplete((result, thrown) -> {
+            final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+            final Throwable failure = cause instanceof CancellationException ? null : cause;
+            if (failure != null) {
+                log(failure);
+            }
+            counted.forEach(each -> each.onOver(failure));
+        });
+        reply.onRead(() -> counted.forEach(CalledWrites.Write::onRead));
+        return reply;
+    }
+
+    private static void count(final CalledWrites owner, final List<CalledWrites.Write> counted) {
+        final CalledWrites.Write write = owner == null ? null : owner.add();
+        if (write != null) {
+            counted.add(write);
         }
+    }
+
+    private static <T> Reply<T> replyOf(final CompletionStage<T> write) {
+        final Reply<T> reply = new Reply<>();
         write.whenComplete((result, failure) -> {
-            final Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-            if (cause != null && !(cause instanceof CancellationException)) {
-                log(cause);
+            if (failure == null) {
+                reply.deliver(result);
+            } else {
+                reply.fail(failure);
             }
         });
-        return write;
+        return reply;
     }
 
     private void log(final Throwable failure) {

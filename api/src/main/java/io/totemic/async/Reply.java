@@ -7,9 +7,15 @@ package io.totemic.async;
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A future that notices when its caller gives up: by cancelling it, by a timeout, or by doing so with all stages that
@@ -21,6 +27,7 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     private final AtomicReference<Runnable> onAbandoned = new AtomicReference<>();
     private volatile boolean isDependant;
     private volatile boolean isAbandoned;
+    private volatile Runnable onRead = () -> {};
 
     /** Sets what withdraws the request. */
     public void onAbandoned(final Runnable action) {
@@ -78,6 +85,7 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     /** Makes a stage one of those that wait for this one. */
     final <U> Reply<U> adopt(final Reply<U> dependant) {
         dependant.isDependant = true;
+        dependant.onRead = onRead;
         if (!isDone()) {
             dependants.incrementAndGet();
             dependant.onAbandoned(this::onDependantGone);
@@ -99,14 +107,113 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
 
     @Override
     public CompletableFuture<T> orTimeout(final long timeout, final TimeUnit unit) {
-        discountDependant();
-        return super.orTimeout(timeout, unit);
+        return withTimer(() -> super.orTimeout(timeout, unit));
     }
 
     @Override
     public CompletableFuture<T> completeOnTimeout(final T value, final long timeout, final TimeUnit unit) {
+        return withTimer(() -> super.completeOnTimeout(value, timeout, unit));
+    }
+
+    /** The stage that cancels a timer neither waits for the answer nor reads it. */
+    private CompletableFuture<T> withTimer(final Supplier<CompletableFuture<T>> start) {
+        final Runnable action = onRead;
+        onRead = () -> {};
         discountDependant();
-        return super.completeOnTimeout(value, timeout, unit);
+        try {
+            return start.get();
+        } finally {
+            onRead = action;
+        }
+    }
+
+    /** Sets what runs when this stage or a later one is used in a way that shows a failure. */
+    void onRead(final Runnable action) {
+        onRead = action;
+    }
+
+    /** Each way to wait for a stage begins here. */
+    @Override
+    public CompletableFuture<T> toCompletableFuture() {
+        onRead.run();
+        return this;
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handle(final BiFunction<? super T, Throwable, ? extends U> step) {
+        onRead.run();
+        return super.handle(step);
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handleAsync(final BiFunction<? super T, Throwable, ? extends U> step) {
+        onRead.run();
+        return super.handleAsync(step);
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handleAsync(
+            final BiFunction<? super T, Throwable, ? extends U> step, final Executor executor) {
+        onRead.run();
+        return super.handleAsync(step, executor);
+    }
+
+    @Override
+    public CompletableFuture<T> whenComplete(final BiConsumer<? super T, ? super Throwable> step) {
+        onRead.run();
+        return super.whenComplete(step);
+    }
+
+    @Override
+    public CompletableFuture<T> whenCompleteAsync(final BiConsumer<? super T, ? super Throwable> step) {
+        onRead.run();
+        return super.whenCompleteAsync(step);
+    }
+
+    @Override
+    public CompletableFuture<T> whenCompleteAsync(
+            final BiConsumer<? super T, ? super Throwable> step, final Executor executor) {
+        onRead.run();
+        return super.whenCompleteAsync(step, executor);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionally(final Function<Throwable, ? extends T> step) {
+        onRead.run();
+        return super.exceptionally(step);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyAsync(final Function<Throwable, ? extends T> step) {
+        onRead.run();
+        return super.exceptionallyAsync(step);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyAsync(
+            final Function<Throwable, ? extends T> step, final Executor executor) {
+        onRead.run();
+        return super.exceptionallyAsync(step, executor);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyCompose(final Function<Throwable, ? extends CompletionStage<T>> step) {
+        onRead.run();
+        return super.exceptionallyCompose(step);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyComposeAsync(
+            final Function<Throwable, ? extends CompletionStage<T>> step) {
+        onRead.run();
+        return super.exceptionallyComposeAsync(step);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionallyComposeAsync(
+            final Function<Throwable, ? extends CompletionStage<T>> step, final Executor executor) {
+        onRead.run();
+        return super.exceptionallyComposeAsync(step, executor);
     }
 
     /** Throws a failure as it is, even a checked one. */

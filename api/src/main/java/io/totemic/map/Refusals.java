@@ -6,6 +6,7 @@ package io.totemic.map;
 
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.CalledWrites;
 import io.totemic.async.HeldLocks;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
@@ -65,6 +66,14 @@ public final class Refusals {
     /** The same for a write to a map that does not block. The map itself judges one that has a fence. */
     public static PendingWrite beginWrite(final HeldLocks locks, final EncodedWrites writes) {
         return writes.fence() == null ? beginWrite(locks, false) : locks.beginWrite();
+    }
+
+    /** Throws {@link NotDoneException} if the close of a node or client has dropped any of its writes. */
+    public static void throwIfDropped(final CalledWrites writes) {
+        final Optional<String> dropped = writes.takeDropped();
+        if (dropped.isPresent()) {
+            throw new NotDoneException(Reason.UNKNOWN, dropped.get());
+        }
     }
 
     /** Runs a codec, and refuses the call if it throws. */

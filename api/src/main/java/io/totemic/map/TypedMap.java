@@ -42,7 +42,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     public TypedMap(
             final String name, final MapStore<K, V> store, final Activities activities, final NamePrefix prefix) {
         fenceNames = new FenceNames(prefix);
-        failures = new FailedWrites(MapStore.KIND.noun(), name);
+        failures = new FailedWrites(MapStore.KIND.noun(), name, activities.writes());
         this.store = store;
         this.activities = activities;
     }

@@ -4,7 +4,10 @@
  */
 package io.totemic.queue;
 
-/** Thrown by a handler for a job that no attempt can do, which is then dead at once. May also be a cause. */
+/**
+ * Thrown by a handler for a job that no attempt can do, which is then dead at once. A listener of a topic throws it to
+ * skip an event. May also be a cause.
+ */
 public class DoNotRetryException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

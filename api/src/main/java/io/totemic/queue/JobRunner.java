@@ -6,6 +6,7 @@ package io.totemic.queue;
 
 import io.totemic.PayloadCodec;
 import io.totemic.async.Activities;
+import io.totemic.async.CalledWrites;
 import io.totemic.async.ExitWatch;
 import io.totemic.async.Gate;
 import io.totemic.async.JobObserver;
@@ -14,7 +15,6 @@ import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobEnd;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -33,9 +33,6 @@ final class JobRunner<T> {
 
     /** A broken handler fails thousands of times a second, so later failures in a row are logged ever more rarely. */
     private static final int FAILURES_LOGGED = 16;
-
-    /** Causes can form a cycle. */
-    private static final int CAUSES_MAX = 16;
 
     interface Work<T> {
         CompletionStage<?> start(Job<T> job) throws Exception;
@@ -110,7 +107,8 @@ final class JobRunner<T> {
             // The replica keeps these bytes, and a handler may change an array that it is given.
             value = source.codec.decode(delivery.value().content().clone());
         } catch (final Throwable unreadable) {
-            end.accept(new JobEnd(Ending.FAILED, "it cannot be decoded: " + describe(unreadable), null, true, false));
+            end.accept(new JobEnd(
+                    Ending.FAILED, "it cannot be decoded: " + Failures.describe(unreadable), null, true, false));
             log(delivery, "cannot be decoded here, and is left to other consumers", unreadable);
             return;
         }
@@ -121,7 +119,7 @@ final class JobRunner<T> {
                         job.id(),
                         job.attempt(),
                         delivery.context(),
-                        () -> stageOf(() -> work.start(job))))
+                        () -> CalledWrites.runTerm(() -> work.start(job))))
                 // Not whenComplete, which would wrap the failure and ask it for its message.
                 .handle((result, failure) -> {
                     if (failure == null) {
@@ -136,7 +134,7 @@ final class JobRunner<T> {
 
     private static CompletionStage<?> stageOf(final Callable<CompletionStage<?>> start) {
         try {
-            return Objects.requireNonNull(start.call(), "the handler has returned null instead of a stage");
+            return start.call();
         } catch (final Throwable thrown) {
             return CompletableFuture.failedFuture(thrown);
         }
@@ -148,7 +146,7 @@ final class JobRunner<T> {
         // While an application shuts down, its handlers fail for reasons that are no fault of the job.
         final boolean isForgiven = source.store.isClosed() || source.activities.isStopping();
         final JobEnd how = verdictIn(cause)
-                .orElseGet(() -> JobEnd.of(isForgiven ? Ending.RETURNED : Ending.FAILED, describe(cause)));
+                .orElseGet(() -> JobEnd.of(isForgiven ? Ending.RETURNED : Ending.FAILED, Failures.describe(cause)));
         end.accept(how);
         log(
                 delivery,
@@ -158,32 +156,17 @@ final class JobRunner<T> {
                 cause);
     }
 
-    /** What the handler has said about a next attempt. Proxies and futures wrap its exception. */
+    /** What the handler has said about a next attempt. */
     private static Optional<JobEnd> verdictIn(final Throwable failure) {
-        try {
-            Throwable each = failure;
-            for (int depth = 0; each != null && depth < CAUSES_MAX; depth++, each = each.getCause()) {
-                if (each instanceof DoNotRetryException) {
-                    return Optional.of(JobEnd.of(Ending.REJECTED, describe(each)));
-                }
-                if (each instanceof RetryAfterException later) {
-                    final int seconds = Math.toIntExact(later.time().toSeconds());
-                    return Optional.of(new JobEnd(Ending.FAILED, describe(each), seconds, false, false));
-                }
-            }
-            return Optional.empty();
-        } catch (final RuntimeException ofGetCause) {
-            return Optional.empty();
-        }
-    }
-
-    /** The message of an exception is code of the application too. */
-    private static String describe(final Throwable failure) {
-        try {
-            return Objects.requireNonNull(failure.toString());
-        } catch (final RuntimeException | StackOverflowError e) {
-            return failure.getClass().getName();
-        }
+        return Failures.find(failure, DoNotRetryException.class, RetryAfterException.class)
+                .map(found -> found instanceof RetryAfterException later
+                        ? new JobEnd(
+                                Ending.FAILED,
+                                Failures.describe(found),
+                                Math.toIntExact(later.time().toSeconds()),
+                                false,
+                                false)
+                        : JobEnd.of(Ending.REJECTED, Failures.describe(found)));
     }
 
     private void log(final Delivery delivery, final String what, final Throwable cause) {

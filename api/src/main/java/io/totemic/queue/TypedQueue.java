@@ -61,7 +61,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
         this.callbacks = callbacks;
         this.handlers = handlers;
         this.activities = activities;
-        failures = new FailedWrites(QueueStore.KIND.noun(), name);
+        failures = new FailedWrites(QueueStore.KIND.noun(), name, activities.writes());
     }
 
     @Override
@@ -333,7 +333,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     /** Why the consumers of this handle get nothing; empty if nothing is known to be wrong. */
     @InternalApi
     public Optional<Hindrance> hindrance() {
-        return isClosed() ? Optional.of(new Hindrance("the queue is closed", true)) : store.hindrance();
+        return isClosed() ? Optional.of(new Hindrance("the queue is closed", Hindrance.Kind.GONE)) : store.hindrance();
     }
 
     @Override

@@ -32,7 +32,10 @@ import java.util.function.Function;
 @DoNotImplement
 public interface WorkQueue<T> extends AutoCloseable {
 
-    /** Does a job. Returning acknowledges it, and throwing has it delivered again after a back-off. */
+    /**
+     * Does a job. It is acknowledged when this has returned, and the writes that this has called are made. If this
+     * throws, or such a write fails and its future was not read, the job is delivered again after a back-off.
+     */
     @FunctionalInterface
     interface Handler<T> {
         /** Runs on a thread of its own, and may block. */

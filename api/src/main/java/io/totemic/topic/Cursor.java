@@ -57,6 +57,7 @@ final class Cursor<T> implements Flow.Subscription {
 
     private final Queue<StoredEvent> unsent = new ArrayDeque<>();
     private volatile boolean mayHaveMore;
+    private volatile boolean isToRepeat;
     private volatile Throwable failure;
 
     /** Null when the subscription is over. */
@@ -76,6 +77,9 @@ final class Cursor<T> implements Flow.Subscription {
 
     /** The place after which the unsent events begin. */
     private Place sentUpTo;
+
+    /** The place after which the last event or gap that was sent begins. */
+    private Place beforeLast;
 
     /** Whether an event follows the position, so that reading is of no use without demand. */
     private boolean awaitsDemand;
@@ -128,6 +132,12 @@ final class Cursor<T> implements Flow.Subscription {
         askForTurn();
     }
 
+    /** Asks for the last event or gap once more. It is read anew, so the retention may have made a gap of it. */
+    void repeat() {
+        isToRepeat = true;
+        askForTurn();
+    }
+
     @Override
     public void cancel() {
         subscriber = null;
@@ -163,6 +173,9 @@ final class Cursor<T> implements Flow.Subscription {
             isSubscribed = true;
             to.onSubscribe(this);
         }
+        if (isToRepeat) {
+            rewind();
+        }
         if (awaitsDemand && demand.get() > 0) {
             takeBack();
         }
@@ -190,13 +203,27 @@ final class Cursor<T> implements Flow.Subscription {
     }
 
     private TopicEvent<T> takeUnsent() {
-        final TopicEvent<T> missed = gap;
+        final TopicEvent.Missed<T> missed = gap;
         gap = null;
         if (missed != null) {
+            beforeLast = missed.after();
             return missed;
         }
+        beforeLast = sentUpTo;
         sentUpTo = unsent.element().place();
         return decoded(unsent.remove());
+    }
+
+    private void rewind() {
+        isToRepeat = false;
+        all.take(this);
+        unsent.clear();
+        gap = null;
+        reading = null;
+        position = beforeLast;
+        awaitsDemand = false;
+        mayHaveMore = true;
+        demand.incrementAndGet();
     }
 
     private void setAside() {

@@ -7,8 +7,9 @@ package io.totemic.topic;
 import io.totemic.replicated.Place;
 
 /**
- * Receives the events of a {@link Topic}, one call at a time. It may block, and may call the topic. What it throws is
- * logged, and it then gets the next event.
+ * Receives the events of a {@link Topic}, one call at a time. It may block, and may call the topic. If it throws, or a
+ * write fails whose future it has not read, it gets the same event or gap again after a pause. To skip an event, it
+ * throws {@link io.totemic.queue.DoNotRetryException}.
  */
 @FunctionalInterface
 public interface TopicListener<T> {

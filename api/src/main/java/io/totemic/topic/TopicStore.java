@@ -17,6 +17,7 @@ import io.totemic.replicated.StateLimits;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
 import io.totemic.topic.data.StoredEvent;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,6 +53,9 @@ public interface TopicStore {
 
     /** The threads for code of the application. */
     Executor callbacks();
+
+    /** Runs a task later, on any thread. It must only pass that on. */
+    void after(Duration delay, Runnable task);
 
     /** Why there will be no more events here. */
     Optional<String> ended();

@@ -20,7 +20,9 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
@@ -31,6 +33,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     private final TopicStore store;
     private final PayloadCodec<T> codec;
     private final Cursors cursors;
+    private final Set<Listening<T>> listeners = ConcurrentHashMap.newKeySet();
     private final Activities activities;
     private final FailedWrites failures;
     private final SharedHandle sharing = new SharedHandle();
@@ -41,7 +44,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         this.store = store;
         this.codec = codec;
         this.activities = activities;
-        failures = new FailedWrites(TopicStore.KIND.noun(), name);
+        failures = new FailedWrites(TopicStore.KIND.noun(), name, activities.writes());
         cursors = new Cursors(store);
     }
 
@@ -74,9 +77,14 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     @Override
     public Subscription subscribe(final From from, final String prefix, final TopicListener<? super T> listener) {
         final Gate gate = new Gate();
-        final Listening<T> subscriber = new Listening<>(name, gate, Objects.requireNonNull(listener, "listener"));
+        final Listening<T> subscriber =
+                new Listening<>(name, store, gate, Objects.requireNonNull(listener, "listener"));
         final Cursor<T> cursor = start(rangeOf(from, prefix), subscriber, subscriber::onStarted);
-        return new GatedSubscription(gate, cursor::cancel)
+        listeners.add(subscriber);
+        return new GatedSubscription(gate, () -> {
+                    cursor.cancel();
+                    listeners.remove(subscriber);
+                })
                 .listedIn(activities, Activities.Kind.LISTENER, store::isClosed);
     }
 
@@ -133,7 +141,13 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
     /** Why the subscribers of this handle get nothing; empty if nothing is known to be wrong. */
     @InternalApi
     public Optional<Hindrance> hindrance() {
-        return isClosed() ? Optional.of(new Hindrance("the topic is closed", true)) : store.hindrance();
+        if (isClosed()) {
+            return Optional.of(new Hindrance("the topic is closed", Hindrance.Kind.GONE));
+        }
+        return store.hindrance().or(() -> listeners.stream()
+                .flatMap(each -> each.obstacle().stream())
+                .findFirst()
+                .map(why -> new Hindrance(why, Hindrance.Kind.FAILING)));
     }
 
     @Override

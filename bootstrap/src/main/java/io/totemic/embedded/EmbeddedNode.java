@@ -14,6 +14,7 @@ import io.totemic.lock.FencedReadWriteLock;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
+import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
@@ -176,10 +177,12 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     /**
      * Hands over, leaves the cluster, and waits until the actor system has ended. The exit of the JVM does so too.
      * Holders lose their locks at once, and have {@code totemic.replicas.hand-over}, 20 s, to unlock them.
+     * Pending writes are treated as {@link Coordinator#close} says.
      */
     @Override
     public void close() {
         totemic.system().terminate();
         totemic.system().getWhenTerminated().toCompletableFuture().join();
+        Refusals.throwIfDropped(totemic.services().activities().writes());
     }
 }

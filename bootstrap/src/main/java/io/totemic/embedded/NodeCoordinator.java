@@ -19,6 +19,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
+import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
@@ -130,5 +131,6 @@ public final class NodeCoordinator implements Coordinator {
     @Override
     public void close() {
         totemic.leave().toCompletableFuture().join();
+        Refusals.throwIfDropped(totemic.services().activities().writes());
     }
 }

@@ -251,6 +251,11 @@ final class ClientTopic implements TopicStore {
     }
 
     @Override
+    public void after(final Duration delay, final Runnable task) {
+        calls.loop.run(() -> calls.loop.after(delay, task));
+    }
+
+    @Override
     public Executor callbacks() {
         return calls.loop.transport.callbacks();
     }

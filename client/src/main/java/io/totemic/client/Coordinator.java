@@ -76,7 +76,13 @@ public interface Coordinator extends AutoCloseable {
     /** Whether calls can be served now: the answer to a readiness probe. */
     boolean isReady();
 
-    /** Gives up all locks and candidacies, and leaves the cluster. */
+    /**
+     * Gives up all locks and candidacies, waits for the pending writes while they make progress, and leaves the
+     * cluster.
+     *
+     * @throws io.totemic.map.NotDoneException after all that, if such a write was not confirmed and nobody has read its
+     *     future
+     */
     @Override
     void close();
 }

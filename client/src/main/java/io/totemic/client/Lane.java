@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.async.LockScope;
 import io.totemic.async.PendingWrite;
+import io.totemic.async.Stall;
 import io.totemic.client.transport.Transport.Answered;
 import io.totemic.client.transport.Transport.Failed;
 import io.totemic.client.transport.Transport.Response;
@@ -32,6 +33,12 @@ import java.util.function.Consumer;
  * recognises it. Part of the loop.
  */
 final class Lane {
+
+    private static final Duration STALL_OF_READS = Duration.ofSeconds(1);
+
+    /** Outlasts the move to another node. */
+    private static final Duration STALL_OF_WRITES = Duration.ofSeconds(5);
+
     private static final int PENDING_MAX = 32_768;
     private static final long PENDING_BYTES_MAX = 16L * 1024 * 1024;
     private static final long BATCH_BYTES = 256 * 1024;
@@ -521,10 +528,10 @@ final class Lane {
         return queue.stream().anyMatch(call -> call.kind == Kind.WRITE);
     }
 
-    /** Refuses new calls. Completes when the pending ones are over, for which they have so much time. */
-    CompletableFuture<Void> close(final String why, final Duration drain) {
+    /** Refuses new calls. Completes when the pending ones are over, or were given up because none has ended lately. */
+    CompletableFuture<Void> close(final String why) {
         closedBecause = why;
-        loop.after(drain, () -> abort(why));
+        Stall.watch(hasWrites() ? STALL_OF_WRITES : STALL_OF_READS, queue::size, loop::after, () -> abort(why));
         return CompletableFuture.allOf(queue.stream().map(call -> call.result).toArray(CompletableFuture<?>[]::new))
                 .exceptionally(cancelled -> null);
     }

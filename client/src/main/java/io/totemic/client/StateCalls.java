@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 
 /** The calls of a client to one replicated state, from its creation to its closing. Safe from any thread. */
 final class StateCalls {
-    private static final Duration DRAIN = Duration.ofSeconds(1);
     private static final int NEVER = -1;
 
     final Loop loop;
@@ -141,8 +140,9 @@ final class StateCalls {
 
     /** Why the consumers or subscribers of this handle get nothing, although the node serves. */
     Optional<Hindrance> hindrance() {
-        return refusal.map(last ->
-                new Hindrance(last.explanation(), Refusal.NO_SUCH_STATE.name().equals(last.code())));
+        return refusal.map(last -> new Hindrance(
+                last.explanation(),
+                Refusal.NO_SUCH_STATE.name().equals(last.code()) ? Hindrance.Kind.GONE : Hindrance.Kind.REFUSED));
     }
 
     /** Completes on the loop, and fails with {@link NotDoneException}. Cancelling it withdraws the call. */
@@ -283,9 +283,8 @@ final class StateCalls {
             loop.run(() -> {
                 watches.removeAllOf(this);
                 final String why = "the " + state.kind().noun() + " is closed";
-                final var unused = CompletableFuture.allOf(lanes.stream()
-                                .map(lane -> lane.close(why, DRAIN))
-                                .toArray(CompletableFuture<?>[]::new))
+                final var unused = CompletableFuture.allOf(
+                                lanes.stream().map(lane -> lane.close(why)).toArray(CompletableFuture<?>[]::new))
                         .runAfterBoth(ownWork, () -> drained.complete(null));
             });
         }

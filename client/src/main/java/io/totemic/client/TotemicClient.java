@@ -10,6 +10,7 @@ import io.totemic.PayloadType;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
+import io.totemic.async.Stall;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.LimitCall;
@@ -29,6 +30,7 @@ import io.totemic.lock.ThreadLocks;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
+import io.totemic.map.Refusals;
 import io.totemic.map.SharedMap;
 import io.totemic.map.TypedMap;
 import io.totemic.payload.PlainPayloads;
@@ -70,6 +72,9 @@ public final class TotemicClient implements Coordinator {
     static final String CLOSED = "the client is closed";
 
     static final Duration CLOSED_WITHIN = Duration.ofSeconds(5);
+
+    /** Long enough to give up stuck writes, and then to end the session. */
+    private static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
     /** Passes on what happens to the session. */
     private final class Parts implements Attachment.Listener {
@@ -497,25 +502,32 @@ public final class TotemicClient implements Coordinator {
     }
 
     /**
-     * Closes the client. Pending calls have a second to finish. Holders lose their locks at once, and have 5 s
-     * to unlock them; other locks pass on when the session has run out.
+     * Closes the client. Pending writes go on while they make progress. Holders lose their locks at once, and have 5 s
+     * to unlock them; other locks pass on when the session has run out. Fails with {@link NotDoneException} if a
+     * pending write was not confirmed, and nobody has read its future.
      */
-    public synchronized CompletionStage<Void> closeAsync() {
+    public CompletionStage<Void> closeAsync() {
+        beginToClose();
+        return closed.thenRunAsync(() -> Refusals.throwIfDropped(activities.writes()), loop.transport.callbacks());
+    }
+
+    private synchronized void beginToClose() {
         if (!isClosed) {
             isClosed = true;
             elections.values().forEach(Election::close);
             undrained.forEach(StateCalls::close);
+            final CompletionStage<Void> written = activities.writes().end();
             loop.run(() -> {
                 locks.close();
                 questions.abort(CLOSED);
-                loop.after(CLOSED_WITHIN, this::onClosed);
+                written.thenRunAsync(() -> loop.after(CLOSED_WITHIN, this::onClosed), loop::run);
+                Stall.watch(STALLED_AFTER, activities.writes()::progress, loop::after, this::onClosed);
                 final var unused = CompletableFuture.allOf(
                                 undrained.stream().map(StateCalls::whenDrained).toArray(CompletableFuture<?>[]::new))
                         .thenComposeAsync(drained -> attachment.close(), loop::run)
-                        .thenRun(this::onClosed);
+                        .runAfterBothAsync(written, this::onClosed, loop::run);
             });
         }
-        return closed.thenRunAsync(() -> {}, loop.transport.callbacks());
     }
 
     private void onClosed() {
@@ -524,10 +536,15 @@ public final class TotemicClient implements Coordinator {
         }
     }
 
-    /** Like {@link #closeAsync}, but waits, for 5 s at most. */
+    /** Like {@link #closeAsync}, but waits, and throws. It gives up after 10 s in which no write was confirmed. */
     @Override
     public void close() {
-        closeAsync();
-        Deadline.after(CLOSED_WITHIN).awaitUninterruptibly(closed);
+        beginToClose();
+        long before;
+        do {
+            before = activities.writes().progress();
+            Deadline.after(STALLED_AFTER).awaitUninterruptibly(closed);
+        } while (!closed.isDone() && activities.writes().progress() != before);
+        Refusals.throwIfDropped(activities.writes());
     }
 }

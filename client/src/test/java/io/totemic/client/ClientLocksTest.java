@@ -19,6 +19,7 @@ import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,12 +72,14 @@ final class ClientLocksTest {
         node.runFor(Duration.ofMillis(100));
 
         held.close();
-        client.closeAsync();
-        node.runFor(Duration.ofSeconds(3));
+        final CompletionStage<Void> closed = client.closeAsync();
+        node.runFor(Duration.ofSeconds(7));
 
         assertThat(node.received(MapCall.Write.class)).hasSize(1);
         assertThat(node.received(LockCall.Release.class)).isEmpty();
         assertThat(node.received(SessionCall.CloseSession.class)).hasSize(1);
+        node.runFor(Duration.ofSeconds(3));
+        assertThat(closed).isCompletedExceptionally();
     }
 
     @Test

@@ -11,6 +11,7 @@ import io.totemic.client.Coordinator;
 import io.totemic.client.TotemicClient;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.management.ClientSite;
+import io.totemic.queue.DoNotRetryException;
 import io.totemic.replicated.Place;
 import io.totemic.topic.data.Page;
 import java.lang.reflect.Method;
@@ -158,7 +159,7 @@ final class TopicContractTest {
         topic.subscribe(From.now(), "", (place, key, value) -> {
             if (value < 2) {
                 topic.publish(key, value + 1).toCompletableFuture().join();
-                throw new AssertionError("of a careless listener");
+                throw new AssertionError("of a careless listener", new DoNotRetryException("published"));
             }
             counted.complete(value);
         });

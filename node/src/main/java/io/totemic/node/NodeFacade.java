@@ -15,6 +15,8 @@ import io.totemic.Quorum;
 import io.totemic.Replicas;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.CalledWrites;
+import io.totemic.async.Stall;
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.NodeFutures;
 import io.totemic.calls.NodeUsers;
@@ -40,12 +42,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import scala.concurrent.ExecutionContext;
 
 /** Passes the requests of applications to the protocol actors of one node, real or simulated. */
 @InternalApi
 public final class NodeFacade implements TotemicNode {
+
+    private static final Duration STALL_OF_WRITES = Duration.ofSeconds(5);
 
     private final Supplier<NodeId> self;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
@@ -179,8 +181,9 @@ public final class NodeFacade implements TotemicNode {
                 requests.request(send)
                         .thenCombine(
                                 protocolActors,
-                                (member, started) ->
-                                        new ByteGroup(group, new CpgPort(member, started.sends(), futures))),
+                                (member, started) -> new ByteGroup(
+                                        group,
+                                        new CpgPort(member, started.sends(), futures))),
                 ByteGroup::leave);
     }
 
@@ -245,14 +248,11 @@ public final class NodeFacade implements TotemicNode {
             return CompletableFuture.completedFuture(Done.getInstance());
         }
         if (leaving == null) {
-            final ActorSystem<?> system = application.system();
-            // On the thread of the scheduler: what keeps the users from stopping may block their dispatcher too.
-            system.scheduler()
-                    .scheduleOnce(
-                            NodeUsers.waitedFor(system), services.users()::giveUp, ExecutionContext.parasitic$.MODULE$);
+            services.after(NodeUsers.waitedFor(application.system()), services.users()::giveUp);
             leaving = services.users()
                     .leave()
-                    .thenCompose(idle -> services.registry().handOver())
+                    .thenCompose(idle -> whenWritten())
+                    .thenCompose(written -> services.registry().handOver())
                     .thenCompose(gone -> protocolActors)
                     .thenCompose(this::stop)
                     .thenApply(done -> {
@@ -263,6 +263,16 @@ public final class NodeFacade implements TotemicNode {
         }
         // A copy, so that a caller who gives up does not call the departure off.
         return leaving.thenApply(done -> done);
+    }
+
+    /** Completes when the writes that the application has called are over, or make no progress. */
+    private CompletionStage<Void> whenWritten() {
+        final CalledWrites writes = services.activities().writes();
+        final CompletableFuture<Void> over = writes.end().toCompletableFuture().copy();
+        if (!over.isDone()) {
+            Stall.watch(STALL_OF_WRITES, writes::progress, services::after, () -> over.complete(null));
+        }
+        return over;
     }
 
     private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {

@@ -36,6 +36,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import scala.concurrent.ExecutionContext;
 
 /** Passes the requests of services and tools to the protocol actors of one node. */
 final class ServicesFacade implements NodeServices {
@@ -119,6 +120,12 @@ final class ServicesFacade implements NodeServices {
     @Override
     public <M> ActorRef<M> spawn(final Behavior<M> behavior, final String name) {
         return application.spawn(behavior, name);
+    }
+
+    @Override
+    public void after(final Duration delay, final Runnable task) {
+        // Not on a dispatcher, which the application may have blocked.
+        application.system().scheduler().scheduleOnce(delay, task, ExecutionContext.parasitic$.MODULE$);
     }
 
     @Override

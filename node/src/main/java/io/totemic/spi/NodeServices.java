@@ -72,6 +72,9 @@ public interface NodeServices extends TotemicNode.Services {
     /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
     void watchMember(GroupMember member, Runnable action);
 
+    /** Runs a task later, on the thread of the scheduler. It must only pass that on. */
+    void after(Duration delay, Runnable task);
+
     /** What has happened on this node recently. */
     NodeJournal journal();
 

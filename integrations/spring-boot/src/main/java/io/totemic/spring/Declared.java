@@ -51,7 +51,7 @@ final class Declared {
     private boolean isStarted;
     private long reviewsSinceOpening;
     private int reviewsBetweenOpenings = 1;
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<Hindrance> trouble = Optional.empty();
 
     /** {@code tasks} says what each method does, such as "handles queue mails". */
     Declared(final Map<String, String> tasks, final Supplier<Running> opener) {
@@ -76,9 +76,8 @@ final class Declared {
             return;
         }
         reviewsSinceOpening++;
-        final Optional<Hindrance> hindrance =
-                running == null ? trouble.map(reason -> new Hindrance(reason, true)) : running.hindrance.get();
-        trouble = hindrance.map(Hindrance::reason);
+        final Optional<Hindrance> hindrance = running == null ? trouble : running.hindrance.get();
+        trouble = hindrance;
         if (hindrance.filter(Hindrance::isGone).isPresent() && reviewsSinceOpening >= reviewsBetweenOpenings) {
             openAgain(hindrance.get().reason());
         }
@@ -95,13 +94,13 @@ final class Declared {
         try {
             running = opener.get();
         } catch (final RuntimeException refused) {
-            trouble = Optional.of(String.valueOf(refused.getMessage()));
+            trouble = Optional.of(new Hindrance(String.valueOf(refused.getMessage()), Hindrance.Kind.GONE));
         }
     }
 
     /** Why each of the methods does not run; empty if they do. Never waits. */
-    Map<String, String> stopped() {
-        final Map<String, String> reasons = new TreeMap<>();
+    Map<String, Hindrance> stopped() {
+        final Map<String, Hindrance> reasons = new TreeMap<>();
         trouble.ifPresent(reason -> tasks.keySet().forEach(method -> reasons.put(method, reason)));
         return reasons;
     }

@@ -5,6 +5,7 @@
 package io.totemic.spring;
 
 import io.totemic.async.Activities;
+import io.totemic.async.Hindrance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,8 +79,8 @@ final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingle
     }
 
     /** Why each method does not run, for those that do not. */
-    Map<String, String> stopped() {
-        final Map<String, String> reasons = new TreeMap<>();
+    Map<String, Hindrance> stopped() {
+        final Map<String, Hindrance> reasons = new TreeMap<>();
         all.forEach(declared -> reasons.putAll(declared.stopped()));
         return reasons;
     }

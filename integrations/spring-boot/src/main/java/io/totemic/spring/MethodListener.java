@@ -8,13 +8,13 @@ import io.totemic.async.Hindrance;
 import io.totemic.log.NodeLoggers;
 import io.totemic.replicated.Place;
 import io.totemic.topic.From;
+import io.totemic.topic.ResumingListener;
 import io.totemic.topic.TopicEvent;
-import io.totemic.topic.TopicListener;
 import java.util.Optional;
 import org.springframework.util.ReflectionUtils;
 
 /** Calls a {@link TopicSubscriber}. It remembers its place, so that a later subscription misses nothing. */
-final class MethodListener implements TopicListener<Object> {
+final class MethodListener implements ResumingListener<Object> {
 
     private final String topic;
     private final Class<?> values;
@@ -53,7 +53,7 @@ final class MethodListener implements TopicListener<Object> {
 
     @Override
     public void onEnded(final Throwable cause) {
-        ending = Optional.of(new Hindrance(String.valueOf(cause.getMessage()), true));
+        ending = Optional.of(new Hindrance(String.valueOf(cause.getMessage()), Hindrance.Kind.GONE));
     }
 
     @Override
@@ -62,8 +62,12 @@ final class MethodListener implements TopicListener<Object> {
     }
 
     @Override
-    public void onEvent(final Place place, final String key, final Object value) {
+    public void onHandled(final Place place) {
         position = place;
+    }
+
+    @Override
+    public void onEvent(final Place place, final String key, final Object value) {
         // Otherwise it is another case of a sealed type.
         if (values.isInstance(value)) {
             observed.observeEvent(

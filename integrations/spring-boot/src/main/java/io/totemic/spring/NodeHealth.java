@@ -4,6 +4,8 @@
  */
 package io.totemic.spring;
 
+import io.totemic.async.Hindrance;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -14,13 +16,22 @@ record NodeHealth(String status, Map<String, ?> details) {
     static final String OUT_OF_SERVICE = "OUT_OF_SERVICE";
     static final String DOWN = "DOWN";
 
-    /** The health of an application in which these annotated methods do not run, each for its reason. */
-    NodeHealth without(final Map<String, String> stopped) {
-        if (stopped.isEmpty()) {
-            return this;
+    /**
+     * The health of an application in which these annotated methods get no further. A subscriber that fails does not
+     * change the status, because one bad event would take all instances out of service.
+     */
+    NodeHealth without(final Map<String, Hindrance> hindered) {
+        final Map<String, String> stopped = new TreeMap<>();
+        final Map<String, String> failing = new TreeMap<>();
+        hindered.forEach(
+                (method, why) -> (why.kind() == Hindrance.Kind.FAILING ? failing : stopped).put(method, why.reason()));
+        final Map<String, Object> all = new LinkedHashMap<>(details);
+        if (!stopped.isEmpty()) {
+            all.put("stopped", stopped);
         }
-        final Map<String, Object> all = new TreeMap<>(details);
-        all.put("stopped", stopped);
-        return new NodeHealth(status.equals(UP) ? OUT_OF_SERVICE : status, all);
+        if (!failing.isEmpty()) {
+            all.put("failing", failing);
+        }
+        return new NodeHealth(status.equals(UP) && !stopped.isEmpty() ? OUT_OF_SERVICE : status, all);
     }
 }

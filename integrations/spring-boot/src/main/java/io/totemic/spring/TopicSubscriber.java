@@ -13,8 +13,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 
 /**
  * Has a method of a bean called with the events of a topic, one at a time, on each instance. Its one parameter is the
- * value of the event, a {@code TopicEvent.Published} of that type, or a {@code TopicEvent} to hear of gaps too. What it
- * throws is logged, and it then gets the next event.
+ * value of the event, a {@code TopicEvent.Published} of that type, or a {@code TopicEvent} to hear of gaps too. If it
+ * throws anything but a {@code DoNotRetryException}, it gets the same event again.
  */
 @Documented
 @Reflective

@@ -150,6 +150,37 @@ final class DeclaredTest {
                         "@JobListener Shop.send", "@TopicSubscriber Shop.read", "@RepeatedJob Shop.report", "billing");
     }
 
+    /** Bills orders while its database is up. */
+    static final class Billing {
+        final List<String> billed = new CopyOnWriteArrayList<>();
+        volatile boolean isDown = true;
+
+        @TopicSubscriber("orders")
+        void bill(final String order) {
+            if (isDown) {
+                throw new IllegalStateException("the database is down");
+            }
+            billed.add(order);
+        }
+    }
+
+    @Test
+    void shouldNameAFailingSubscriberAndGiveItItsEventAfterARestart() {
+        final var context = applications.start("billing", "alone=true", Billing.class);
+        final Billing billing = context.getBean(Billing.class);
+        context.getBean(Coordinator.class).topic("orders", String.class).publishAndWait("", "shoes");
+
+        awaitUntil(() -> Applications.healthOf(context).details().containsKey("failing"));
+        assertThat(Applications.healthOf(context).details().get("failing").toString())
+                .contains("@TopicSubscriber Billing.bill", "the database is down");
+        awaitUntil(() -> Applications.healthOf(context).status().equals(NodeHealth.UP));
+
+        context.stop();
+        billing.isDown = false;
+        context.start();
+        awaitUntil(() -> billing.billed.equals(List.of("shoes")));
+    }
+
     @Test
     void shouldKeepApplicationsApartByTheirPrefixes() throws IOException {
         final String keeper = applications.startKeeper(directory);

@@ -34,6 +34,7 @@ import io.totemic.topic.core.TopicResult;
 import io.totemic.topic.core.TopicState;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -315,6 +316,11 @@ public final class ProxyTopic implements TopicStore, OpenState {
     public Subscription follow(final Runnable onChanged) {
         followers.add(onChanged);
         return () -> followers.remove(onChanged);
+    }
+
+    @Override
+    public void after(final Duration delay, final Runnable task) {
+        services.after(delay, task);
     }
 
     @Override

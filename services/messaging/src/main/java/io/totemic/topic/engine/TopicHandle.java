@@ -15,6 +15,7 @@ import io.totemic.spi.OpenStates;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicStore;
 import io.totemic.topic.data.Page;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -91,6 +92,11 @@ final class TopicHandle implements TopicStore {
             followers.remove(onChanged);
             following.close();
         };
+    }
+
+    @Override
+    public void after(final Duration delay, final Runnable task) {
+        topic.after(delay, task);
     }
 
     @Override

@@ -52,6 +52,7 @@ public final class Closing {
     private Optional<ServiceEnd> ended = Optional.empty();
     private Duration left;
     private int asked;
+    private long executedBefore;
 
     // Written by the replica.
     private final AtomicInteger refused = new AtomicInteger();
@@ -64,18 +65,27 @@ public final class Closing {
         this.announce = announce;
     }
 
-    /** Gives the pending calls a second to finish. */
+    /** Lets the pending calls finish, until none has been executed for a second. */
     public void begin() {
         if (stage == Stage.OPEN) {
             stage = Stage.DRAINING;
             announce.run();
             replica.ticks().onLeaving();
-            replica.later(Task.END_DRAINING, DRAINED_WITHIN);
+            awaitAnswers();
         }
     }
 
+    private void awaitAnswers() {
+        executedBefore = replica.executed();
+        replica.later(Task.END_DRAINING, DRAINED_WITHIN);
+    }
+
     void onDrainingOver() {
-        stage = stage == Stage.DRAINING ? Stage.OVERDUE : stage;
+        if (stage == Stage.DRAINING && replica.executed() != executedBefore) {
+            awaitAnswers();
+        } else if (stage == Stage.DRAINING) {
+            stage = Stage.OVERDUE;
+        }
     }
 
     /** Whether it is time for {@link #handOver}. {@code isIdle} speaks of the calls that the service keeps itself. */

@@ -128,6 +128,7 @@ public final class ReplicaClient<S, C, R> {
 
     private int inFlight;
     private long creditBytes;
+    private long executed;
     private boolean isCheckDue;
     private boolean hasAnswersSinceCheck;
     private boolean isSendDue;
@@ -357,6 +358,11 @@ public final class ReplicaClient<S, C, R> {
         return calls.isEmpty();
     }
 
+    /** How many commands of this client have been executed. */
+    long executed() {
+        return executed;
+    }
+
     /** Answers all commands, and refuses later ones. */
     public void end(final ServiceEnd reason) {
         ended = Optional.of(ended.orElse(reason));
@@ -556,6 +562,7 @@ public final class ReplicaClient<S, C, R> {
         for (final ClientLine.Answered<Result<R>> answered : answers) {
             final PendingCommand<S, C, R> call = calls.get(answered.call());
             returned += call == null ? creditOfAbandoned.remove(answered.call()) : call.bytesInFlight;
+            executed += answered.answer() instanceof Done<?> ? 1 : 0;
             onAnswer(answered.call(), call, answered.answer());
         }
         if (returned > 0 && type.hasSessions()) {

@@ -1,0 +1,138 @@
+/*
+ * Copyright 2026 the Totemic authors.
+ * SPDX-License-Identifier: Apache-2.0
+ */
+package io.totemic.async;
+
+import io.totemic.annotation.InternalApi;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The writes in futures that somebody has called, and must not forget at its end: a handler, a listener, a member of a
+ * group, or a whole node or client. A write is <i>dropped</i> if it is not made and nobody has read its future. Safe
+ * from any thread. Source: {@code docs/decisions/0180-success-means-done.md}.
+ */
+@InternalApi
+public final class CalledWrites {
+
+    private static final ThreadLocal<CalledWrites> OF_THREAD = new ThreadLocal<>();
+
+    /** One write, as long as it may be dropped. */
+    final class Write {
+        private final AtomicBoolean isSettled = new AtomicBoolean();
+
+        /** Its caller has taken over the care for its outcome. */
+        void onRead() {
+            if (!isSettled.getAndSet(true)) {
+                unread.decrementAndGet();
+            }
+        }
+
+        /** The failure is null if the write was made, or withdrawn by its caller. */
+        void onOver(final Throwable failure) {
+            if (failure == null) {
+                made.incrementAndGet();
+            }
+            if (failure == null || !(isTerm || hasEnded)) {
+                onRead();
+            } else if (!isSettled.get()) {
+                lastFailure = failure;
+            }
+            if (open.decrementAndGet() == 0 && hasEnded) {
+                over.complete(null);
+            }
+        }
+    }
+
+    private final boolean isTerm;
+    private final AtomicInteger open = new AtomicInteger();
+    private final AtomicInteger unread = new AtomicInteger();
+    private final AtomicLong made = new AtomicLong();
+    private final CompletableFuture<Void> over = new CompletableFuture<>();
+    private volatile boolean hasEnded;
+    private volatile Throwable lastFailure;
+
+    /** For an owner that answers only for the writes that are still open at its end. */
+    public CalledWrites() {
+        this(false);
+    }
+
+    private CalledWrites(final boolean isTerm) {
+        this.isTerm = isTerm;
+    }
+
+    /**
+     * Runs a handler on this thread. Completes when its stage and the writes that it has called on this thread are
+     * over. Fails with the failure of the handler, or else with that of a dropped write.
+     */
+    public static CompletableFuture<Void> runTerm(final Callable<? extends CompletionStage<?>> handler) {
+        final CalledWrites term = new CalledWrites(true);
+        final CompletableFuture<Void> ended = new CompletableFuture<>();
+        // Not whenComplete, which would wrap the failure and ask it for its message.
+        term.call(handler).handle((result, failure) -> term.end().thenRun(() -> {
+            if (failure == null && term.unread.get() == 0) {
+                ended.complete(null);
+            } else {
+                ended.completeExceptionally(failure == null ? term.lastFailure : failure);
+            }
+        }));
+        return ended;
+    }
+
+    private CompletionStage<?> call(final Callable<? extends CompletionStage<?>> handler) {
+        final CalledWrites outer = OF_THREAD.get();
+        OF_THREAD.set(this);
+        try {
+            return Objects.requireNonNull(handler.call(), "the handler has returned null instead of a stage");
+        } catch (final Throwable thrown) {
+            return CompletableFuture.failedFuture(thrown);
+        } finally {
+            OF_THREAD.set(outer);
+        }
+    }
+
+    /** The term whose handler runs on this thread; null if there is none. */
+    static CalledWrites ofThread() {
+        return OF_THREAD.get();
+    }
+
+    /** Null after the end, since later writes are their callers' business. */
+    Write add() {
+        if (hasEnded) {
+            return null;
+        }
+        open.incrementAndGet();
+        unread.incrementAndGet();
+        return new Write();
+    }
+
+    /** Completes on any thread when the writes that were called so far are over. */
+    public CompletionStage<Void> end() {
+        hasEnded = true;
+        if (open.get() == 0) {
+            over.complete(null);
+        }
+        return over;
+    }
+
+    /** Grows with each write that is made. */
+    public long progress() {
+        return made.get();
+    }
+
+    /** Says, once, how many writes have failed or are still open since the end, and are not read. */
+    public Optional<String> takeDropped() {
+        final int dropped = unread.getAndSet(0);
+        return dropped <= 0
+                ? Optional.empty()
+                : Optional.of(dropped + " of the writes that were called before the close may not have been made"
+                        + (lastFailure == null ? "" : ". One has failed with " + lastFailure));
+    }
+}
