@@ -5,9 +5,12 @@
 package io.totemic;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.CalledWrites;
+import io.totemic.async.FailedWrites;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
+import io.totemic.protocol.group.NotSentException;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import io.totemic.protocol.group.SentInOrder;
@@ -28,11 +31,14 @@ public final class ByteGroup {
 
     private final String name;
     private final GroupPort port;
+    private final CalledWrites called = new CalledWrites();
+    private final FailedWrites failures;
 
     @InternalApi
-    public ByteGroup(final String name, final GroupPort port) {
+    public ByteGroup(final String name, final GroupPort port, final CalledWrites ofNode) {
         this.name = name;
         this.port = port;
+        failures = new FailedWrites("group", name, called, ofNode);
     }
 
     /** Name of the group. */
@@ -52,14 +58,41 @@ public final class ByteGroup {
 
     /**
      * Sends a message to all members of the group, this one included. All members receive all messages in the same
-     * order, and those of one member in the order in which they were accepted.
+     * order, and those of one member in the order of its calls. A message waits if the node has no capacity for it.
+     *
+     * <p>Fails with {@link NotSentException} if the message was not sent, as when 32 MiB wait on this node already.
      *
      * @param payload at most 64 MiB. It must not be modified afterwards, because members on this node may receive the
-     *     array itself. A message above 1 MiB is sent in fragments; until it has been delivered to this member, no
-     *     other message of this member is accepted
+     *     array itself. A message above 1 MiB is sent in fragments; until it has been delivered to this member, its
+     *     later messages wait
      */
     public CompletionStage<SendResult> multicast(final byte[] payload, final SendOptions options) {
-        return port.multicast(payload, options);
+        return watched(port.multicast(payload, options).thenApply(ByteGroup::accepted));
+    }
+
+    private static SendResult accepted(final SendResult result) {
+        if (result instanceof SendResult.TryAgain) {
+            throw new NotSentException(
+                    "too many messages wait on this node: wait for earlier ones, or use GroupStreams.sink", result);
+        }
+        return result.orThrow();
+    }
+
+    CompletionStage<SendResult> watched(final CompletionStage<SendResult> multicast) {
+        return failures.watch(multicast);
+    }
+
+    /** Offers a message with the agreed guarantee; see {@link #offer(byte[], SendOptions)}. */
+    public CompletionStage<SendResult> offer(final byte[] payload) {
+        return offer(payload, SendOptions.AGREED);
+    }
+
+    /**
+     * Like {@link #multicast(byte[], SendOptions)}, but does not wait for capacity. <b>The future also completes
+     * normally if the message was not sent</b>, so look at its result.
+     */
+    public CompletionStage<SendResult> offer(final byte[] payload, final SendOptions options) {
+        return port.offer(payload, options);
     }
 
     /**
@@ -101,9 +134,9 @@ public final class ByteGroup {
         return port.whenOpen();
     }
 
-    /** Leaves the group. Completes when the leave has been delivered on this node. */
+    /** Leaves the group after the earlier multicasts. Completes when the leave has been delivered on this node. */
     public CompletionStage<Done> leave() {
-        return port.leave();
+        return called.end().thenCompose(sent -> port.leave());
     }
 
     @InternalApi

@@ -5,6 +5,7 @@
 package io.totemic;
 
 import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.group.NotSentException;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.protocol.group.SendResult;
 import java.util.concurrent.CompletableFuture;
@@ -51,24 +52,40 @@ public final class Group<T> {
 
     /**
      * Sends a message to all members of the group, this one included. All members receive all messages in the same
-     * order, and those of one member in the order in which they were accepted.
+     * order, and those of one member in the order of its calls. A message waits if the node has no capacity for it.
      *
-     * <p>Fails with {@link UnsendableMessageException} if the message cannot be serialised, or contains an
+     * <p>Fails with {@link NotSentException} if the message was not sent, as when 32 MiB wait on this node already.
+     * Fails with {@link UnsendableMessageException} if the message cannot be serialised, or contains an
      * {@code ActorRef}, which would refer to another actor, or to none, on another node.
      *
      * @param message at most 64 MiB when serialised. A message above 1 MiB is sent in fragments; until it has been
-     *     delivered to this member, no other message of this member is accepted
+     *     delivered to this member, its later messages wait
      * @param options the guarantee, whether quorum is required, and whether the future completes on acceptance or on
      *     delivery
      */
     public CompletionStage<SendResult> multicast(final T message, final SendOptions options) {
-        final byte[] payload;
         try {
-            payload = codec.encode(message);
+            return bytes.multicast(codec.encode(message), options);
+        } catch (final UnsendableMessageException e) {
+            return bytes.watched(CompletableFuture.failedFuture(e));
+        }
+    }
+
+    /** Offers a message with the agreed guarantee; see {@link #offer(Object, SendOptions)}. */
+    public CompletionStage<SendResult> offer(final T message) {
+        return offer(message, SendOptions.AGREED);
+    }
+
+    /**
+     * Like {@link #multicast(Object, SendOptions)}, but does not wait for capacity. <b>The future also completes
+     * normally if the message was not sent</b>, so look at its result.
+     */
+    public CompletionStage<SendResult> offer(final T message, final SendOptions options) {
+        try {
+            return bytes.offer(codec.encode(message), options);
         } catch (final UnsendableMessageException e) {
             return CompletableFuture.failedFuture(e);
         }
-        return bytes.multicast(payload, options);
     }
 
     /** A membership whose messages are encoded with {@code codec}. */
@@ -85,8 +102,8 @@ public final class Group<T> {
     }
 
     /**
-     * Leaves the group. Completes when the leave has been delivered on this node, which is the last event that the
-     * listener receives.
+     * Leaves the group after the earlier multicasts. Completes when the leave has been delivered on this node, which is
+     * the last event that the listener receives.
      */
     public CompletionStage<Done> leave() {
         return bytes.leave();

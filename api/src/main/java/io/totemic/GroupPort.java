@@ -28,7 +28,10 @@ public interface GroupPort {
 
     GroupMember self();
 
+    /** Waits for capacity behind the earlier calls of this kind, unless too much waits on this node. */
     CompletionStage<SendResult> multicast(byte[] payload, SendOptions options);
+
+    CompletionStage<SendResult> offer(byte[] payload, SendOptions options);
 
     /** A member whose messages are not ordinary must watch gaps. */
     void multicastInOrder(List<byte[]> payloads, SendOptions options, Dispatch dispatch, Consumer<SentInOrder> onSent);

@@ -83,6 +83,13 @@ public final class Cpg {
             implements Sending {}
 
     /**
+     * One message that waits for capacity, behind the others that its member has waiting.
+     *
+     * @param onWaiting gets the result on the ring loop if the message has to wait, to fail it when the node ends
+     */
+    public record MulticastWhenOpen(Multicast message, Consumer<CompletableFuture<?>> onWaiting) implements Sending {}
+
+    /**
      * Several messages, in order: after one that is refused, none is accepted. {@code onSent} runs on the ring loop,
      * and must only pass the outcome on.
      */

@@ -26,7 +26,9 @@ import io.totemic.totem.core.OutgoingMessage;
 import io.totemic.totem.core.ServiceEvent;
 import io.totemic.totem.core.ServiceId;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +67,14 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     // Collected while effects are applied, and processed together afterwards.
     private final List<Client> received = new ArrayList<>();
+    private final List<CreditLine> departed = new ArrayList<>();
     private final Completions completions;
     private List<OutgoingMessage> submitted = new ArrayList<>();
     private long nextTicket;
+
+    /** Of the single messages of all members that wait for capacity. */
+    private long waitingBytes;
+
     private ActorRef<BarrierCommand> barrier;
     private ActorRef<HolderCommand> holder;
     private ActorRef<TrackerCommand> tracker;
@@ -221,6 +228,8 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
 
     private Behavior<ProtocolMessage> applied() {
         effects.drainTo(CpgEffect::applyTo, this);
+        departed.forEach(CreditLine::offer);
+        departed.clear();
         submitCollected();
         reportCollected();
         completions.run();
@@ -303,6 +312,9 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             if (sending instanceof Cpg.Multicast multicast) {
                 send(multicast);
                 i++;
+            } else if (sending instanceof Cpg.MulticastWhenOpen multicast) {
+                send(multicast);
+                i++;
             } else if (sending instanceof Cpg.MulticastOnCredit batch) {
                 send(batch);
                 i += 1 + batch.payloads().size();
@@ -318,14 +330,44 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     }
 
     private void send(final Cpg.Multicast multicast) {
+        if (!offer(multicast)) {
+            completions.add(multicast.result(), SendResult.TryAgain.INSTANCE);
+        }
+    }
+
+    /** Returns false, and leaves the message unanswered, if there is no capacity for it. */
+    private boolean offer(final Cpg.Multicast multicast) {
         final long ticket = nextTicket++;
         final SendResult result =
                 core.onMulticast(multicast.member(), multicast.options(), multicast.payload(), ticket, effects);
+        if (result instanceof SendResult.TryAgain) {
+            return false;
+        }
         if (result == null) {
             tickets.put(ticket, multicast.result());
         } else {
             completions.add(multicast.result(), result);
         }
+        return true;
+    }
+
+    private void send(final Cpg.MulticastWhenOpen sending) {
+        final Cpg.Multicast multicast = sending.message();
+        final Client client = clients.get(multicast.member());
+        if ((client == null || client.onCredit().isEmpty()) && offer(multicast)) {
+            return;
+        }
+        if (client == null || waitingBytes >= SendLine.WAITING_BYTES_MAX) {
+            completions.add(multicast.result(), SendResult.TryAgain.INSTANCE);
+            return;
+        }
+        waitingBytes += SendLine.bytesOf(sending);
+        sending.onWaiting().accept(multicast.result());
+        client.onCredit().add(() -> {
+            final boolean isOver = offer(multicast);
+            waitingBytes -= isOver ? SendLine.bytesOf(sending) : 0;
+            return isOver;
+        });
     }
 
     private void send(final Cpg.MulticastInOrder multicasts) {
@@ -348,16 +390,28 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         if (client == null) {
             batch.receipt().run();
         } else {
-            client.onCredit().add(batch);
+            final Deque<byte[]> payloads = new ArrayDeque<>(batch.payloads());
+            client.onCredit().add(() -> offer(batch, payloads));
             sendWaiting(batch.member());
         }
+    }
+
+    /** Returns false if some of the payloads are left. One that is refused for good is dropped. */
+    private boolean offer(final Cpg.MulticastOnCredit batch, final Deque<byte[]> payloads) {
+        for (; !payloads.isEmpty(); payloads.removeFirst()) {
+            if (core.onMulticast(batch.member(), SendOptions.AGREED, payloads.getFirst(), nextTicket++, effects)
+                    instanceof SendResult.TryAgain) {
+                return false;
+            }
+        }
+        batch.receipt().run();
+        return true;
     }
 
     private void sendWaiting(final GroupMember member) {
         final Client client = clients.get(member);
         if (client != null) {
-            client.onCredit()
-                    .offerTo(payload -> core.onMulticast(member, SendOptions.AGREED, payload, nextTicket++, effects));
+            client.onCredit().offer();
         }
     }
 
@@ -421,7 +475,10 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
         final Client client = clients.remove(effect.member());
 
         client.watchers().forEach(Runnable::run);
-        client.onCredit().offerTo(payload -> SendResult.NotMember.INSTANCE);
+        if (!client.onCredit().isEmpty()) {
+            // The core refuses these now, but must not be called while its effects are applied.
+            departed.add(client.onCredit());
+        }
         if (client.owner() != null
                 && clients.values().stream().noneMatch(other -> client.owner().equals(other.owner()))) {
             getContext().unwatch(client.owner());

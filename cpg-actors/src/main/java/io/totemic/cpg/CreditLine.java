@@ -4,36 +4,32 @@
  */
 package io.totemic.cpg;
 
-import io.totemic.protocol.group.SendResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.function.Function;
 
-/** The messages that a member has sent on credit, until they are accepted. Used only on the ring loop. */
+/** What a member has sent and waits for capacity, in its order. Used only on the ring loop. */
 final class CreditLine {
-    private final Deque<Cpg.MulticastOnCredit> batches = new ArrayDeque<>();
-    private int takenOfFirst;
 
-    void add(final Cpg.MulticastOnCredit batch) {
-        batches.addLast(batch);
+    /** One or more messages. */
+    interface Entry {
+        /** Returns false if something is to be offered again. */
+        boolean offer();
+    }
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+
+    void add(final Entry entry) {
+        entries.addLast(entry);
     }
 
     boolean isEmpty() {
-        return batches.isEmpty();
+        return entries.isEmpty();
     }
 
-    /** Offers the messages in order, until one is to be tried again. One that is refused for good is dropped. */
-    void offerTo(final Function<byte[], SendResult> ring) {
-        while (!batches.isEmpty()) {
-            final List<byte[]> payloads = batches.getFirst().payloads();
-            for (; takenOfFirst < payloads.size(); takenOfFirst++) {
-                if (ring.apply(payloads.get(takenOfFirst)) instanceof SendResult.TryAgain) {
-                    return;
-                }
-            }
-            takenOfFirst = 0;
-            batches.removeFirst().receipt().run();
+    /** Offers the entries in order, until one is to be tried again. */
+    void offer() {
+        while (!entries.isEmpty() && entries.getFirst().offer()) {
+            entries.removeFirst();
         }
     }
 }

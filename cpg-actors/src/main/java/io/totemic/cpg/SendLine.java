@@ -53,7 +53,8 @@ public final class SendLine {
 
     /** Adds a multicast. */
     public void send(final Cpg.Sending sending) {
-        if (sending instanceof Cpg.Multicast multicast && !isClosed && waitingBytes.get() >= WAITING_BYTES_MAX) {
+        final Cpg.Multicast multicast = singleOf(sending);
+        if (multicast != null && !isClosed && waitingBytes.get() >= WAITING_BYTES_MAX) {
             refused.add(multicast.member());
             multicast.result().complete(SendResult.TryAgain.INSTANCE);
         } else {
@@ -71,7 +72,8 @@ public final class SendLine {
     public void close(final Executor callbacks) {
         isClosed = true;
         for (Cpg.Sending sending = poll(); sending != null; sending = poll()) {
-            if (sending instanceof Cpg.Multicast multicast) {
+            final Cpg.Multicast multicast = singleOf(sending);
+            if (multicast != null) {
                 callbacks.execute(() -> multicast.result().complete(SendResult.NotMember.INSTANCE));
             } else if (sending instanceof Cpg.MulticastInOrder batch) {
                 batch.onSent().accept(new SentInOrder(0, SendResult.NotMember.INSTANCE));
@@ -81,8 +83,17 @@ public final class SendLine {
         }
     }
 
-    private static long bytesOf(final Cpg.Sending sending) {
-        return sending instanceof Cpg.Multicast multicast ? (long) MULTICAST_BYTES + multicast.payload().length : 0;
+    static long bytesOf(final Cpg.Sending sending) {
+        final Cpg.Multicast multicast = singleOf(sending);
+        return multicast == null ? 0 : (long) MULTICAST_BYTES + multicast.payload().length;
+    }
+
+    /** Null for a batch. */
+    private static Cpg.Multicast singleOf(final Cpg.Sending sending) {
+        if (sending instanceof Cpg.MulticastWhenOpen waiting) {
+            return waiting.message();
+        }
+        return sending instanceof Cpg.Multicast multicast ? multicast : null;
     }
 
     /** Takes the members that were refused here, and wait to hear of capacity. */

@@ -7,7 +7,6 @@ package io.totemic.calls;
 import io.totemic.annotation.InternalApi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /** Makes futures that do not outlast their node. */
@@ -16,25 +15,32 @@ public record NodeFutures(ApplicationSide application, NodeUsers users) {
 
     /** A future that fails if the node ends before it is completed. */
     public <T> CompletableFuture<T> failingAtEnd() {
-        return untilEnd(
-                future -> future.completeExceptionally(new IllegalStateException(ServiceEnd.NODE_ENDED.explanation())));
+        final CompletableFuture<T> future = new CompletableFuture<>();
+        failAtEnd(future);
+        return future;
+    }
+
+    /** Fails this future if the node ends before it is completed. */
+    public void failAtEnd(final CompletableFuture<?> future) {
+        atEnd(
+                future,
+                () -> future.completeExceptionally(new IllegalStateException(ServiceEnd.NODE_ENDED.explanation())));
     }
 
     /** A future that the end of the node completes too. */
     public CompletableFuture<Done> doneAtEnd() {
-        return untilEnd(future -> future.complete(Done.getInstance()));
+        final CompletableFuture<Done> future = new CompletableFuture<>();
+        atEnd(future, () -> future.complete(Done.getInstance()));
+        return future;
     }
 
-    private <T> CompletableFuture<T> untilEnd(final Consumer<CompletableFuture<T>> end) {
-        final CompletableFuture<T> future = new CompletableFuture<>();
+    private void atEnd(final CompletionStage<?> future, final Runnable end) {
         if (users.hasEnded()) {
-            end.accept(future);
+            end.run();
         } else {
-            final NodeUsers.User user = users.onEnd(() -> callBack(() -> end.accept(future)));
-            final CompletionStage<T> stage = future;
-            stage.whenComplete((answer, failure) -> user.close());
+            final NodeUsers.User user = users.onEnd(() -> callBack(end));
+            future.whenComplete((answer, failure) -> user.close());
         }
-        return future;
     }
 
     /** Runs a task on the threads for application code. */

@@ -29,12 +29,24 @@ record CpgPort(GroupMember self, SendLine sends, NodeFutures futures) implements
 
     @Override
     public CompletionStage<SendResult> multicast(final byte[] payload, final SendOptions options) {
+        final Cpg.Multicast multicast = commandOf(payload, options);
+        sends.send(new Cpg.MulticastWhenOpen(multicast, futures::failAtEnd));
+        return multicast.result();
+    }
+
+    @Override
+    public CompletionStage<SendResult> offer(final byte[] payload, final SendOptions options) {
+        final Cpg.Multicast multicast = commandOf(payload, options);
+        sends.send(multicast);
+        return multicast.result();
+    }
+
+    private Cpg.Multicast commandOf(final byte[] payload, final SendOptions options) {
         Objects.requireNonNull(payload, "payload");
         // Any other multicast is answered when it is taken from the line, or when that is closed.
         final CompletableFuture<SendResult> result =
                 options.isDeliveryAwaited() ? futures.failingAtEnd() : new CompletableFuture<>();
-        sends.send(new Cpg.Multicast(self, options, payload, result));
-        return result;
+        return new Cpg.Multicast(self, options, payload, result);
     }
 
     @Override

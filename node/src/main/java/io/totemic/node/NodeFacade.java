@@ -183,7 +183,8 @@ public final class NodeFacade implements TotemicNode {
                                 protocolActors,
                                 (member, started) -> new ByteGroup(
                                         group,
-                                        new CpgPort(member, started.sends(), futures))),
+                                        new CpgPort(member, started.sends(), futures),
+                                        services.activities().writes())),
                 ByteGroup::leave);
     }
 

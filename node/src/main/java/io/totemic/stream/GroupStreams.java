@@ -90,7 +90,7 @@ public final class GroupStreams {
         private static final int PAUSES_MAX = 1_200;
 
         CompletionStage<SendResult> untilAccepted(final T message, final int pauses) {
-            return group.multicast(message, options).thenCompose(result -> {
+            return group.offer(message, options).thenCompose(result -> {
                 if (result instanceof SendResult.TryAgain) {
                     return group.whenOpen().thenCompose(open -> untilAccepted(message, pauses));
                 }

@@ -157,7 +157,7 @@ public final class DemoNodeCommand implements Callable<Integer> {
     private record Handed(DemoMessage message, CompletionStage<SendResult> result) {
 
         static Handed to(final ByteGroup group, final DemoMessage message) {
-            return new Handed(message, group.multicast(message.payload()));
+            return new Handed(message, group.offer(message.payload()));
         }
 
         void untilAccepted(final ByteGroup group, final long deadlineNs)
@@ -172,7 +172,7 @@ public final class DemoNodeCommand implements Callable<Integer> {
                     throw new DemoFailure("message " + message + " was not accepted: " + outcome);
                 }
                 LockSupport.parkNanos(RETRY_PAUSE_NS);
-                latest = group.multicast(message.payload());
+                latest = group.offer(message.payload());
             }
         }
     }

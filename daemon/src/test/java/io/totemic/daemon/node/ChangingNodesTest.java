@@ -188,7 +188,7 @@ final class ChangingNodesTest {
     private void sendBatch(final List<CompletionStage<SendResult>> results) {
         for (int i = 0; i < BATCH; i++) {
             for (final ByteGroup group : groups.values()) {
-                results.add(group.multicast(Integer.toString(sent++).getBytes(StandardCharsets.UTF_8)));
+                results.add(group.offer(Integer.toString(sent++).getBytes(StandardCharsets.UTF_8)));
             }
         }
     }

@@ -7,7 +7,6 @@ package io.totemic.examples.chat;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
-import io.totemic.protocol.group.SendResult;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -36,7 +35,7 @@ public final class Chat extends AbstractBehavior<Chat.Command> {
 
     private record Received(GroupEvent<Line> event) implements Command {}
 
-    private record Sent(String text, SendResult result) implements Command {}
+    private record Sent(String text, boolean hasFailed) implements Command {}
 
     private final String name;
     private final Consumer<String> screen;
@@ -81,9 +80,8 @@ public final class Chat extends AbstractBehavior<Chat.Command> {
                     return sendWhatWaits();
                 })
                 .onMessage(Sent.class, sent -> {
-                    if (!sent.result.isAccepted()) {
-                        waiting.addFirst(sent.text);
-                        screen.accept("* not sent yet: " + sent.text);
+                    if (sent.hasFailed) {
+                        screen.accept("* not sent: " + sent.text);
                     }
                     return this;
                 })
@@ -93,7 +91,9 @@ public final class Chat extends AbstractBehavior<Chat.Command> {
     private Behavior<Command> sendWhatWaits() {
         while (room != null && !waiting.isEmpty()) {
             final String text = waiting.removeFirst();
-            getContext().pipeToSelf(room.multicast(new Line(name, text)), (result, failure) -> new Sent(text, result));
+            getContext()
+                    .pipeToSelf(
+                            room.multicast(new Line(name, text)), (result, failure) -> new Sent(text, failure != null));
         }
         return this;
     }
@@ -104,8 +104,6 @@ public final class Chat extends AbstractBehavior<Chat.Command> {
         } else if (event instanceof GroupEvent.ConfigurationChanged<Line> changed) {
             changed.joined().forEach((member, reason) -> screen.accept("* " + member + " is here (" + reason + ")"));
             changed.left().forEach((member, reason) -> screen.accept("* " + member + " is gone (" + reason + ")"));
-        } else if (event instanceof GroupEvent.FlowControl<Line>) {
-            return sendWhatWaits();
         }
         return this;
     }

@@ -63,7 +63,7 @@ final class ClusterCommands {
     }
 
     private CompletionStage<ClientError> kill(final NodeId victim, final String reason) {
-        return group.thenCompose(joined -> joined.multicast(new KillNode(victim, reason).encode()))
+        return group.thenCompose(joined -> joined.offer(new KillNode(victim, reason).encode()))
                 .thenApply(result -> result.isAccepted() ? ClientError.OK : ClientError.TRY_AGAIN);
     }
 }

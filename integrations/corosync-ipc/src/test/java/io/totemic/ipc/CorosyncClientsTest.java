@@ -397,7 +397,7 @@ class CorosyncClientsTest {
             assertThat(client.event().getInt(160)).as("members").isEqualTo(2);
             for (int i = 0; i < 50; i++) {
                 client.send(message("program " + i));
-                group.multicast(("actor " + i).getBytes(StandardCharsets.US_ASCII));
+                group.offer(("actor " + i).getBytes(StandardCharsets.US_ASCII));
             }
 
             final List<String> seenByProgram = new ArrayList<>();
@@ -572,8 +572,8 @@ class CorosyncClientsTest {
         client.call(join(name));
         client.event();
         for (int i = 0; i < messages; i++) {
-            awaitUntil(() ->
-                    !(group.multicast(new byte[100_000]).toCompletableFuture().get(30, TimeUnit.SECONDS)
+            awaitUntil(
+                    () -> !(group.offer(new byte[100_000]).toCompletableFuture().get(30, TimeUnit.SECONDS)
                             instanceof SendResult.TryAgain));
         }
         group.leave();

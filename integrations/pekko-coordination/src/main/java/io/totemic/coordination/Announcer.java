@@ -77,7 +77,7 @@ final class Announcer extends AbstractBehavior<Announcer.Command> {
         if (group != null) {
             final Group<String> joined = group;
             final ActorRef<Command> own = getContext().getSelf();
-            joined.multicast(self).thenAccept(result -> {
+            joined.offer(self).thenAccept(result -> {
                 // Any other refusal means that the node is leaving.
                 if (result instanceof SendResult.TryAgain) {
                     joined.whenOpen().thenAccept(open -> own.tell(new Tell()));

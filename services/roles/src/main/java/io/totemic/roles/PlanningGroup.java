@@ -134,7 +134,7 @@ final class PlanningGroup {
     }
 
     private void send(final byte[] payload) {
-        group.multicast(payload).thenAccept(result -> {
+        group.offer(payload).thenAccept(result -> {
             if (result instanceof SendResult.TryAgain) {
                 group.whenOpen().thenRun(() -> send(payload));
                 return;

@@ -233,7 +233,7 @@ final class MembersActor extends AbstractBehavior<Command> {
         if (self != null && group != null && configuration != null) {
             final Group<Introduction> joined = group;
             final ActorRef<Command> receiver = getContext().getSelf();
-            joined.multicast(new Introduction(self.name(), self.address(), incarnation, attributes))
+            joined.offer(new Introduction(self.name(), self.address(), incarnation, attributes))
                     .thenAccept(result -> {
                         // Any other refusal means that the node is leaving.
                         if (result instanceof SendResult.TryAgain) {

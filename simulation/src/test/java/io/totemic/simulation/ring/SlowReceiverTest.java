@@ -64,8 +64,8 @@ final class SlowReceiverTest {
         slowDown.run();
         final List<CompletionStage<SendResult>> sent = new ArrayList<>();
         for (int i = 0; i < MESSAGES; i++) {
-            sent.add(groups.get(0).multicast(MESSAGE));
-            sent.add(groups.get(1).multicast(MESSAGE));
+            sent.add(groups.get(0).offer(MESSAGE));
+            sent.add(groups.get(1).offer(MESSAGE));
         }
         cluster.runUntil("node 3 is named", () -> timesSlow(cluster, 1).containsKey(NodeId.of(SLOW)), SOON);
 

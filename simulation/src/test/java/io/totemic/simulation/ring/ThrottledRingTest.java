@@ -89,7 +89,7 @@ final class ThrottledRingTest {
         cluster.runUntil("both hold it back", () -> isThrottled(cluster, 1) && isThrottled(cluster, 2), SOON);
         cluster.runFor(Duration.ofSeconds(1));
         final int before = delivered(listener);
-        sender.multicast(SMALL);
+        sender.offer(SMALL);
         cluster.runFor(Duration.ofSeconds(1));
         assertThat(delivered(listener)).isEqualTo(before);
 
@@ -109,7 +109,7 @@ final class ThrottledRingTest {
     private static void sendMuch(final SimulatedCluster cluster, final ByteGroup sender, final int messages) {
         for (int sent = 0; sent < messages; ) {
             cluster.await(sender.whenOpen(), SOON);
-            sent += cluster.await(sender.multicast(MESSAGE), SOON) == SendResult.Accepted.INSTANCE ? 1 : 0;
+            sent += cluster.await(sender.offer(MESSAGE), SOON) == SendResult.Accepted.INSTANCE ? 1 : 0;
         }
     }
 

@@ -66,7 +66,7 @@ final class DiscoveredMember {
                 final long message = ((long) node << Integer.SIZE) + number;
                 final byte[] payload =
                         ByteBuffer.allocate(Long.BYTES).putLong(message).array();
-                while (!get(group.multicast(
+                while (!get(group.offer(
                                 payload, SendOptions.AGREED.awaitingDelivery().demandingQuorum()))
                         .isAccepted()) {
                     Thread.sleep(PAUSE_MS);

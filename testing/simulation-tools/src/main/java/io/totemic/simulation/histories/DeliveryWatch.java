@@ -84,7 +84,7 @@ final class DeliveryWatch {
                 return false;
             }
             final NodeId sender = healthy.get(cluster.random().nextInt(healthy.size()));
-            members.on(sender.value()).join().multicast(MESSAGE);
+            members.on(sender.value()).join().offer(MESSAGE);
             cluster.runFor(STEP);
             healthy.forEach(this::look);
         }

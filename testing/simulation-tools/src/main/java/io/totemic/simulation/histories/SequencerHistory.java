@@ -323,7 +323,7 @@ final class SequencerHistory implements History {
             }
             if (hasGroupTraffic && random.nextInt(30) == 0) {
                 groups.get(any(cluster.up().asList()))
-                        .multicast(new byte[1], SendOptions.of(any(List.of(Guarantee.values()))));
+                        .offer(new byte[1], SendOptions.of(any(List.of(Guarantee.values()))));
             }
             cluster.runFor(Duration.ofNanos(random.nextInt(gapMaxNs)));
         }

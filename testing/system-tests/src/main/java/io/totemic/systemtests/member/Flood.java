@@ -33,7 +33,7 @@ final class Flood {
     private static Behavior<SendResult> sender(final ByteGroup group) {
         return Behaviors.receive((context, last) -> {
             final ActorRef<SendResult> self = context.getSelf();
-            group.multicast(PAYLOAD)
+            group.offer(PAYLOAD)
                     .whenComplete(
                             (result, failure) -> self.tell(result == null ? SendResult.TryAgain.INSTANCE : result));
             return Behaviors.same();

@@ -119,7 +119,7 @@ final class GroupChurn extends AbstractBehavior<Object> {
 
     private void send(final Membership membership) {
         membership.sent++;
-        membership.group.multicast(ChurnListener.message(membership.sent)).thenAccept(result -> {
+        membership.group.offer(ChurnListener.message(membership.sent)).thenAccept(result -> {
             if (!result.isAccepted()) {
                 getContext().getSelf().tell(new Refused(membership.group.name(), result));
             }

@@ -68,7 +68,7 @@ final class SequenceWriter {
 
     /** Sends one message; reports it if it is refused. */
     static void send(final ByteGroup group, final byte[] message, final Guarantee guarantee) {
-        group.multicast(message, SendOptions.of(guarantee)).whenComplete((result, failure) -> {
+        group.offer(message, SendOptions.of(guarantee)).whenComplete((result, failure) -> {
             if (failure != null || !result.isAccepted()) {
                 Child.report("WRITER-FAILED " + ByteBuffer.wrap(message).getLong(Long.BYTES) + " "
                         + (failure == null ? result : failure));

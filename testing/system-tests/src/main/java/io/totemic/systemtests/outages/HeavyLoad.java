@@ -41,7 +41,7 @@ final class HeavyLoad {
                 number -> System.nanoTime() - endNs < 0,
                 number -> number % MESSAGES_PER_WRITE == 0
                         ? map.put("flood", new byte[BYTES]).thenApply(version -> true)
-                        : group.multicast(new byte[BYTES], SendOptions.AGREED.awaitingDelivery())
+                        : group.offer(new byte[BYTES], SendOptions.AGREED.awaitingDelivery())
                                 .thenApply(SendResult::isAccepted));
         group.leave().toCompletableFuture().join();
         return done;
