@@ -27,6 +27,11 @@ public final class CalledWrites {
     /** One write, as long as it may be dropped. */
     final class Write {
         private final AtomicBoolean isSettled = new AtomicBoolean();
+        private final boolean isAnsweredElsewhere;
+
+        private Write(final boolean isAnsweredElsewhere) {
+            this.isAnsweredElsewhere = isAnsweredElsewhere;
+        }
 
         /** Its caller has taken over the care for its outcome. */
         void onRead() {
@@ -40,7 +45,7 @@ public final class CalledWrites {
             if (failure == null) {
                 made.incrementAndGet();
             }
-            if (failure == null || !(isTerm || hasEnded)) {
+            if (failure == null || isAnsweredElsewhere) {
                 onRead();
             } else if (!isSettled.get()) {
                 lastFailure = failure;
@@ -51,7 +56,6 @@ public final class CalledWrites {
         }
     }
 
-    private final boolean isTerm;
     private final AtomicInteger open = new AtomicInteger();
     private final AtomicInteger unread = new AtomicInteger();
     private final AtomicLong made = new AtomicLong();
@@ -59,21 +63,12 @@ public final class CalledWrites {
     private volatile boolean hasEnded;
     private volatile Throwable lastFailure;
 
-    /** For an owner that answers only for the writes that are still open at its end. */
-    public CalledWrites() {
-        this(false);
-    }
-
-    private CalledWrites(final boolean isTerm) {
-        this.isTerm = isTerm;
-    }
-
     /**
      * Runs a handler on this thread. Completes when its stage and the writes that it has called on this thread are
      * over. Fails with the failure of the handler, or else with that of a dropped write.
      */
     public static CompletableFuture<Void> runTerm(final Callable<? extends CompletionStage<?>> handler) {
-        final CalledWrites term = new CalledWrites(true);
+        final CalledWrites term = new CalledWrites();
         final CompletableFuture<Void> ended = new CompletableFuture<>();
         // Not whenComplete, which would wrap the failure and ask it for its message.
         term.call(handler).handle((result, failure) -> term.end().thenRun(() -> {
@@ -110,7 +105,8 @@ public final class CalledWrites {
         }
         open.incrementAndGet();
         unread.incrementAndGet();
-        return new Write();
+        // The failure of a write in a handler has its job or event repeated, so nothing is dropped for the others.
+        return new Write(OF_THREAD.get() != null && OF_THREAD.get() != this);
     }
 
     /** Completes on any thread when the writes that were called so far are over. */
@@ -127,12 +123,12 @@ public final class CalledWrites {
         return made.get();
     }
 
-    /** Says, once, how many writes have failed or are still open since the end, and are not read. */
+    /** Says, once, how many writes have failed or are still open, and are not read. */
     public Optional<String> takeDropped() {
         final int dropped = unread.getAndSet(0);
         return dropped <= 0
                 ? Optional.empty()
-                : Optional.of(dropped + " of the writes that were called before the close may not have been made"
+                : Optional.of(dropped + " of the writes whose futures nobody has read may not have been made"
                         + (lastFailure == null ? "" : ". One has failed with " + lastFailure));
     }
 }

@@ -80,7 +80,7 @@ public interface Coordinator extends AutoCloseable {
      * Gives up all locks and candidacies, waits for the pending writes while they make progress, and leaves the
      * cluster.
      *
-     * @throws io.totemic.map.NotDoneException after all that, if such a write was not confirmed and nobody has read its
+     * @throws io.totemic.map.NotDoneException after all that, if any write was not confirmed and nobody has read its
      *     future
      */
     @Override

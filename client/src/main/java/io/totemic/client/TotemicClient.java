@@ -503,8 +503,8 @@ public final class TotemicClient implements Coordinator {
 
     /**
      * Closes the client. Pending writes go on while they make progress. Holders lose their locks at once, and have 5 s
-     * to unlock them; other locks pass on when the session has run out. Fails with {@link NotDoneException} if a
-     * pending write was not confirmed, and nobody has read its future.
+     * to unlock them; other locks pass on when the session has run out. Fails with {@link NotDoneException} if any
+     * write was not confirmed, and nobody has read its future.
      */
     public CompletionStage<Void> closeAsync() {
         beginToClose();

@@ -72,6 +72,19 @@ final class PendingWritesAtCloseTest {
 
     @ParameterizedTest
     @EnumSource
+    void shouldThrowForAWriteThatHasFailedUnreadBefore(final Subject kind) {
+        kind.check((cluster, subject) -> {
+            final SharedMap<String, String> map = subject.map("paid", String.class, String.class);
+            cluster.await(map.setLimitBytes(2_000), Subject.MINUTE);
+            map.put("too large", "x".repeat(5_000));
+            cluster.runFor(Duration.ofSeconds(1));
+
+            assertThatThrownBy(subject::close).hasMessageContainingAll("1 of the writes", "FULL");
+        });
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void shouldLeaveAWriteThatItGivesUpToItsReader(final Subject kind) {
         kind.check((cluster, subject) -> {
             final CompletableFuture<Place> write =

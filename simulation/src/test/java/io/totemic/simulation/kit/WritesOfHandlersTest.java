@@ -5,6 +5,7 @@
 package io.totemic.simulation.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.client.Coordinator;
@@ -63,6 +64,9 @@ final class WritesOfHandlersTest {
 
             assertThat(paid.asMap()).containsOnlyKeys("shoes");
             assertThat(cluster.await(orders.counts(), SECOND).dead()).isZero();
+            assertThatCode(subject::close)
+                    .as("the failures have had their retry")
+                    .doesNotThrowAnyException();
         });
     }
 
