@@ -65,8 +65,9 @@ final class FailedWritesTest {
 
     @AfterAll
     static void stop() {
-        client.close();
-        node.close();
+        // Each has dropped the futures of 300 writes.
+        assertThatThrownBy(client::close).hasMessageContaining("300 of the writes");
+        assertThatThrownBy(node::close).hasMessageContaining("300 of the writes");
         WRITE.setLevel(null);
         WRITE.detachAppender(LOG);
     }
