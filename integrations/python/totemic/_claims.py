@@ -6,9 +6,22 @@ from __future__ import annotations
 
 import math
 import threading
+import weakref
 from dataclasses import dataclass
+from typing import Protocol
 
 from ._base import Json, now
+from ._errors import LockLostError
+
+
+class Term(Protocol):
+    """A lock, an office or the claim of a job, as the writes in it see it."""
+
+    @property
+    def is_lost(self) -> bool: ...
+
+    def check_for_write(self) -> None:
+        """Raises if the term is lost."""
 
 
 def table_of(wish: Json) -> str:
@@ -25,6 +38,8 @@ class LockClaim:
         self.table = table_of(wish)
         self.give_up = give_up
         self.thread = threading.current_thread()
+        # The other threads that were told that the lock is held, and so rely on it.
+        self.assured: weakref.WeakSet[threading.Thread] = weakref.WeakSet()
         self.token = ""
         self.until = -math.inf
         self.is_lost: bool = False
@@ -34,6 +49,14 @@ class LockClaim:
 
     def remaining(self) -> float:
         return 0.0 if self.is_lost or self.is_released else max(0.0, self.until - now())
+
+    def check_for_write(self) -> None:
+        if self.is_lost and self.is_released:
+            raise LockLostError(f"{self.name!r} has passed on since the call, so nothing was written: begin anew")
+        if self.is_lost:
+            raise LockLostError(
+                f"the lock {self.name!r} is lost, so nothing was written: release it, and begin the work anew"
+            )
 
     def request(self) -> Json:
         request = {**self.wish, "id": self.number}

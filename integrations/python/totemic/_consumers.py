@@ -43,6 +43,22 @@ class Job:
         return self._claim.is_taken or self._enrolment.is_over()
 
 
+@dataclass(frozen=True)
+class _JobTerm:
+    job: Job
+
+    @property
+    def is_lost(self) -> bool:
+        return self.job.is_lost
+
+    def check_for_write(self) -> None:
+        if self.is_lost:
+            raise NotDoneError(
+                f"job {self.job.id!r} may have gone to another consumer, so nothing was written: let its handler end",
+                "REFUSED",
+            )
+
+
 class Consumer:
     """Takes jobs until it is closed. A claim lasts for as long as the session does."""
 
@@ -188,7 +204,9 @@ class Consumer:
                     return
 
     def _handle(self, job: Job) -> Json:
+        jobs = self._queue._context.jobs
         try:
+            jobs[threading.current_thread()] = _JobTerm(job)
             # Here, so that a value that Python cannot read fails only its own job.
             job.value = from_wire(job.value)
             result = self._handler(job)
@@ -200,4 +218,6 @@ class Consumer:
             with contextlib.suppress(Exception):
                 error = repr(failure)[:_ERROR_MAX].encode(errors="replace").decode()
             return {"ending": "REJECTED" if isinstance(failure, RejectJobError) else "FAILED", "error": error}
+        finally:
+            jobs.pop(threading.current_thread(), None)
         return {"ending": "DONE"}

@@ -7,7 +7,7 @@ from __future__ import annotations
 import threading
 
 from ._attachment import Attachment
-from ._claims import LockClaim
+from ._claims import LockClaim, Term
 from ._lines import Lines
 from ._writes import Turn, Writes
 
@@ -20,6 +20,7 @@ class Context:
         self.timeout = timeout
         self.prefix = prefix
         self.held: set[LockClaim] = set()
+        self.jobs: dict[threading.Thread, Term] = {}
         self.writes = Writes(attachment)
         self.lines = Lines()
         self._turns: dict[str, Turn] = {}
@@ -41,6 +42,13 @@ class Context:
         self.attachment.check_process()
         with self.attachment.changed:
             return [lock for lock in self.held if lock.thread is threading.current_thread()]
+
+    def terms_of_thread(self) -> list[Term]:
+        """Those that the thread has taken, was told of, or runs the handler of."""
+        thread = threading.current_thread()
+        with self.attachment.changed:
+            terms: list[Term] = [lock for lock in self.held if lock.thread is thread or thread in lock.assured]
+            return [*terms, self.jobs[thread]] if thread in self.jobs else terms
 
     def await_term(self, lock: LockClaim) -> bool:
         return self.writes.await_term(lock, self.timeout)

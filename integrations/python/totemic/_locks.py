@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import sys
+import threading
 from dataclasses import dataclass
 
 from ._base import LOG, OVERDUE, now, start_thread
@@ -35,8 +36,16 @@ class Lock:
 
     @property
     def is_held(self) -> bool:
-        """False while the lease is not renewed. It becomes true again only if nobody else has held the lock."""
-        return self.remaining > 0
+        """False while the lease is not renewed. It becomes true again only if nobody else has held the lock.
+
+        A thread that gets true has its writes refused once the lock is lost, until it asks again or it is released.
+        """
+        is_held = self.remaining > 0
+        if is_held:
+            self._claim.assured.add(threading.current_thread())
+        else:
+            self._claim.assured.discard(threading.current_thread())
+        return is_held
 
     def check(self) -> None:
         """Raises `LockLostError` unless the lock is held. Call it before each step of a long piece of work."""

@@ -93,7 +93,7 @@ class State:
         try:
             # No release may come between the look at the locks and the note of the write.
             with self._attachment.changed:
-                write.terms, write.locks = list(context.held), context.locks_of_thread()
+                write.terms, write.locks = list(context.held), context.terms_of_thread()
                 context.writes.begin(write)
             return self._make(write, name, fields)
         finally:

@@ -10,12 +10,8 @@ from dataclasses import dataclass, field
 from typing import Callable
 
 from ._base import CALL_MAX, OVERDUE, Json, now
-from ._claims import LockClaim
-from ._errors import (
-    LockLostError,
-    NotDoneError,
-    TotemicError,
-)
+from ._claims import LockClaim, Term
+from ._errors import NotDoneError, TotemicError
 from ._session import Session
 from ._standing import Standing
 
@@ -50,8 +46,8 @@ class Write:
     deadline: float
     # The locks that the client held at the call. Their releases wait for this write.
     terms: list[LockClaim] = field(default_factory=list)
-    # The write is not sent once one of these is lost.
-    locks: list[LockClaim] = field(default_factory=list)
+    # The terms of its thread. The write is not sent once one of them is lost.
+    locks: list[Term] = field(default_factory=list)
     # None once the call has ended.
     thread: threading.Thread | None = field(default_factory=threading.current_thread)
     # Whether a request may still reach the state.
@@ -62,13 +58,8 @@ class Write:
     repeats: Write | None = None
 
     def check_locks(self) -> None:
-        for lock in self.locks:
-            if lock.is_lost and lock.is_released:
-                raise LockLostError(f"{lock.name!r} has passed on since the call, so nothing was written: begin anew")
-            if lock.is_lost:
-                raise LockLostError(
-                    f"the lock {lock.name!r} is lost, so nothing was written: release it, and begin the work anew"
-                )
+        for term in self.locks:
+            term.check_for_write()
 
 
 class Writes:
