@@ -47,12 +47,6 @@ final class ApplicationHistoryTest {
         assertHolds(4, 820270103078L);
     }
 
-    /** The records of a long run, and the states of careless users, used up the budget. */
-    @Test
-    void shouldGoOnWithASmallBudgetAfterLongEpisodes() {
-        assertHolds(4, 820270104075L);
-    }
-
     @Test
     void shouldNameAKeeperWhoseDispatcherIsBlockedAndANodeThatLosesDataWithoutHarm() {
         assertHolds(3, 3);

@@ -13,11 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.simulation.histories.MapMachine.Change;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class LinearizabilityCheckerTest {
 
@@ -62,27 +58,21 @@ final class LinearizabilityCheckerTest {
         assertThat(mistake()).contains("not linearizable");
     }
 
-    /** Two calls lasted for three seconds, and 22 others had no answer. */
+    /** Without pruning, the search tries each of the spare calls before each needed one, and gives up. */
     @Test
-    @Tag("full")
-    @Tag("virtual")
-    void shouldFindTheOrderOfLongCallsAmongManyUnansweredOnes() {
-        Histories.drawn(HistoryKind.KEPT_DURABLE, OptionalInt.empty()).run(839416777610L, 1, outcome -> {
-            assertThat(outcome.violations()).isEmpty();
-            return true;
-        });
-    }
+    void shouldTryAnUnansweredCallOnlyWhereAnAnswerNeedsIt() {
+        for (int value = 101; value <= 150; value++) {
+            history.add(Operation.unanswered("client " + value, 0, new Change(0, PUT, 0, value)));
+        }
+        for (int read = 1; read <= 20; read++) {
+            answered(10L * read, 10L * read + 5, GET, 0, 0, 100 + read);
+        }
+        history.add(Operation.unanswered("a", 300, new Change(0, ADD, 0, 1_000)));
+        history.add(Operation.unanswered("b", 300, new Change(0, ADD, 0, 2_000)));
+        history.add(Operation.unanswered("c", 300, new Change(0, SWAP, 3_120, 7)));
+        answered(310, 320, GET, 0, 0, 7);
 
-    /** The search tried each of about fifty unanswered calls at each place, and gave up on these correct histories. */
-    @ParameterizedTest
-    @CsvSource({"KEPT_DURABLE, 407956628487", "SHARED_MAP, 444692555986"})
-    @Tag("full")
-    @Tag("virtual")
-    void shouldTryAnUnansweredCallOnlyWhereAnAnswerNeedsIt(final HistoryKind kind, final long seed) {
-        Histories.drawn(kind, OptionalInt.empty()).run(seed, 1, outcome -> {
-            assertThat(outcome.violations()).isEmpty();
-            return true;
-        });
+        assertThat(mistake()).isNull();
     }
 
     /** The search gave up on seed 53438614169 of large-map, where the functions of a round are answered together. */

@@ -33,13 +33,13 @@ final class PartialTraceTest {
     private static final String DELIVERED = " delivered ";
 
     /**
-     * With {@code -Dtotemic.partialSeeds=N}, as many further seeds are tried. Seed 20 has two quorate rings whose
+     * With {@code -Dtotemic.partialSeeds=N}, as many further seeds are tried. Seed 121 has two quorate rings whose
      * common member has forgotten that it was on both.
      */
     @Test
     void shouldBlameNobodyForAMissingBeginning() {
-        final List<Long> seeds = new ArrayList<>(List.of(1L, 2L, 3L, 20L));
-        LongStream.range(100, 100 + Integer.getInteger("totemic.partialSeeds", 0))
+        final List<Long> seeds = new ArrayList<>(List.of(1L, 2L, 3L, 121L));
+        LongStream.range(200, 200 + Integer.getInteger("totemic.partialSeeds", 0))
                 .forEach(seeds::add);
         try (Simulation simulation = new Simulation()) {
             for (final long seed : seeds) {
