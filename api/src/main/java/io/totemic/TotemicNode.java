@@ -222,6 +222,9 @@ public interface TotemicNode {
         /** A thread for each task, for application code that blocks for long. Callers bound the number of tasks. */
         Executor handlers();
 
+        /** Runs a task later, on the thread of the scheduler. It must only pass that on. The result cancels it. */
+        Runnable after(Duration delay, Runnable task);
+
         /** The consumers, listeners, elections and roles of the application on this node. */
         Activities activities();
 

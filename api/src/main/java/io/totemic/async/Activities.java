@@ -35,6 +35,7 @@ public final class Activities {
 
     private final Set<Activity> all = new LinkedHashSet<>();
     private final CalledWrites writes = new CalledWrites();
+    private final OpenTerms terms = new OpenTerms();
     private int pruneAt = PRUNED_FROM;
     private volatile boolean isStopping;
     private volatile boolean hasFramework;
@@ -75,6 +76,10 @@ public final class Activities {
     /** The writes that the close of this node or client waits for. */
     public CalledWrites writes() {
         return writes;
+    }
+
+    public OpenTerms terms() {
+        return terms;
     }
 
     /** Whether the application is shutting down. */

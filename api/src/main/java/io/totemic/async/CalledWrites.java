@@ -5,6 +5,8 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -22,7 +24,28 @@ import java.util.concurrent.atomic.AtomicLong;
 @InternalApi
 public final class CalledWrites {
 
-    private static final ThreadLocal<CalledWrites> OF_THREAD = new ThreadLocal<>();
+    /** The stay of a handler in its own term, which counts writes and refuses none. */
+    private record Counting(CalledWrites writes) implements Stay {
+        @Override
+        public boolean guards(final OpenTerms terms) {
+            return false;
+        }
+
+        @Override
+        public boolean binds() {
+            return !writes.hasEnded;
+        }
+
+        @Override
+        public Optional<String> refusal() {
+            return Optional.empty();
+        }
+
+        @Override
+        public LockScope.Standing standing() {
+            return LockScope.Standing.SAFE;
+        }
+    }
 
     /** One write, as long as it may be dropped. */
     final class Write {
@@ -64,14 +87,15 @@ public final class CalledWrites {
     private volatile Throwable lastFailure;
 
     /**
-     * Runs a handler on this thread. Completes when its stage and the writes that it has called on this thread are
+     * Runs a handler on this thread, with these stays. Completes when its stage and the writes that it has called are
      * over. Fails with the failure of the handler, or else with that of a dropped write.
      */
-    public static CompletableFuture<Void> runTerm(final Callable<? extends CompletionStage<?>> handler) {
+    public static CompletableFuture<Void> runTerm(
+            final List<Stay> stays, final Callable<? extends CompletionStage<?>> handler) {
         final CalledWrites term = new CalledWrites();
         final CompletableFuture<Void> ended = new CompletableFuture<>();
         // Not whenComplete, which would wrap the failure and ask it for its message.
-        term.call(handler).handle((result, failure) -> term.end().thenRun(() -> {
+        term.call(stays, handler).handle((result, failure) -> term.end().thenRun(() -> {
             if (failure == null && term.unread.get() == 0) {
                 ended.complete(null);
             } else {
@@ -81,21 +105,26 @@ public final class CalledWrites {
         return ended;
     }
 
-    private CompletionStage<?> call(final Callable<? extends CompletionStage<?>> handler) {
-        final CalledWrites outer = OF_THREAD.get();
-        OF_THREAD.set(this);
-        try {
-            return Objects.requireNonNull(handler.call(), "the handler has returned null instead of a stage");
-        } catch (final Throwable thrown) {
-            return CompletableFuture.failedFuture(thrown);
-        } finally {
-            OF_THREAD.set(outer);
-        }
+    private CompletionStage<?> call(final List<Stay> stays, final Callable<? extends CompletionStage<?>> handler) {
+        final List<Stay> all = new ArrayList<>(stays);
+        all.add(new Counting(this));
+        return ThreadStays.within(all, () -> {
+            try {
+                return Objects.requireNonNull(handler.call(), "the handler has returned null instead of a stage");
+            } catch (final Throwable thrown) {
+                return CompletableFuture.failedFuture(thrown);
+            }
+        });
     }
 
-    /** The term whose handler runs on this thread; null if there is none. */
+    /** The term whose handler, or a callback of it, runs on this thread; null if there is none. */
     static CalledWrites ofThread() {
-        return OF_THREAD.get();
+        for (final Stay stay : ThreadStays.current()) {
+            if (stay instanceof Counting counting && counting.binds()) {
+                return counting.writes;
+            }
+        }
+        return null;
     }
 
     /** Null after the end, since later writes are their callers' business. */
@@ -106,7 +135,8 @@ public final class CalledWrites {
         open.incrementAndGet();
         unread.incrementAndGet();
         // The failure of a write in a handler has its job or event repeated, so nothing is dropped for the others.
-        return new Write(OF_THREAD.get() != null && OF_THREAD.get() != this);
+        final CalledWrites ofHandler = ofThread();
+        return new Write(ofHandler != null && ofHandler != this);
     }
 
     /** Completes on any thread when the writes that were called so far are over. */
@@ -116,6 +146,11 @@ public final class CalledWrites {
             over.complete(null);
         }
         return over;
+    }
+
+    /** Whether later writes are not waited for. */
+    public boolean hasEnded() {
+        return hasEnded;
     }
 
     /** Grows with each write that is made. */

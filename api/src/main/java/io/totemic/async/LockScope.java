@@ -4,12 +4,12 @@
  */
 package io.totemic.async;
 
+import io.totemic.annotation.InternalApi;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apache.pekko.annotation.InternalApi;
 
 /**
- * The locks that a process held when it took a write. The write must not be sent once one of them may have passed on,
+ * The terms in which a write was called. The write must not be sent once one of their locks may have passed on,
  * because it would overwrite the writes of later holders. Safe from any thread.
  */
 @InternalApi
@@ -18,7 +18,7 @@ public record LockScope(List<Holding> holdings) {
     public static final LockScope NONE = new LockScope(List.of());
 
     /** Why a write is given up. */
-    public static final String LOST = "a lock or an office that was held at the call has been lost since";
+    public static final String LOST = "a lock, an office or a job that was held at the call has been lost since";
 
     /** What the locks of a scope mean for its writes. The best case comes first. */
     public enum Standing {
@@ -28,7 +28,12 @@ public record LockScope(List<Holding> holdings) {
         /** A lock is not held now, but may be confirmed again. Writes wait. */
         IN_DOUBT,
         /** A lock may have passed on. Writes are not sent any more. */
-        LOST
+        LOST;
+
+        /** The worse of the two. */
+        Standing or(final Standing other) {
+            return compareTo(other) >= 0 ? this : other;
+        }
     }
 
     /** Locks that are confirmed and lost together. */
@@ -53,11 +58,10 @@ public record LockScope(List<Holding> holdings) {
         return worstOf(holdings);
     }
 
-    static Standing worstOf(final List<Holding> holdings) {
+    static Standing worstOf(final List<? extends Holding> holdings) {
         Standing worst = Standing.SAFE;
         for (final Holding holding : holdings) {
-            final Standing each = holding.standing();
-            worst = each.compareTo(worst) > 0 ? each : worst;
+            worst = worst.or(holding.standing());
         }
         return worst;
     }

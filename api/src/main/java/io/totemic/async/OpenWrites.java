@@ -12,21 +12,24 @@ import java.util.concurrent.CompletableFuture;
 @InternalApi
 public final class OpenWrites {
 
-    public static final OpenWrites NONE = new OpenWrites(List.of());
+    public static final OpenWrites NONE = new OpenWrites(List.of(), List.of());
 
-    private final List<WriteGroup> groups;
+    private final List<WriteGroup> owned;
+    private final CompletableFuture<Void> over;
 
-    OpenWrites(final List<WriteGroup> groups) {
-        this.groups = groups;
+    OpenWrites(final List<WriteGroup> awaited, final List<WriteGroup> owned) {
+        this.owned = owned;
+        over = CompletableFuture.allOf(awaited.stream().map(group -> group.over).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Completes on any thread when each write is made or given up. Callbacks must only pass that on. */
+    /** Completes on any thread when each write is made, or at {@link #giveUp}. Callbacks must only pass that on. */
     public CompletableFuture<Void> whenOver() {
-        return CompletableFuture.allOf(groups.stream().map(group -> group.over).toArray(CompletableFuture<?>[]::new));
+        return over;
     }
 
-    /** What has not been sent so far is not sent any more. */
+    /** What the term owns, and has not been sent so far, is not sent any more. The writes of others go on. */
     public void giveUp() {
-        groups.forEach(WriteGroup::giveUp);
+        owned.forEach(WriteGroup::giveUp);
+        over.complete(null);
     }
 }

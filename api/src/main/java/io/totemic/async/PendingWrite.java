@@ -5,7 +5,6 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -50,11 +49,9 @@ public final class PendingWrite {
                 : new PendingWrite(LockScope.ofAll(writes.stream().map(PendingWrite::scope)), null, false, writes);
     }
 
-    /** Takes the place of this write. */
-    PendingWrite alsoUnder(final List<LockScope.Holding> locks) {
-        final List<LockScope.Holding> all = new ArrayList<>(scope.holdings());
-        all.addAll(locks);
-        return new PendingWrite(new LockScope(all), group, isOfCaller);
+    /** Whether the loss of any term ends this write. A release may wait for it all the same. */
+    public boolean isInAnyTerm() {
+        return scope.holdings().stream().anyMatch(each -> ((WriteGroup) each).isInAnyTerm());
     }
 
     public LockScope scope() {

@@ -5,6 +5,7 @@
 package io.totemic.async;
 
 import io.totemic.annotation.InternalApi;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +30,23 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     private volatile boolean isAbandoned;
     private volatile Runnable onRead = () -> {};
 
+    /** Those of the caller, in which the callbacks run too. */
+    private final List<Stay> stays;
+
+    /** Call this on the thread of the caller. */
+    public Reply() {
+        this(ThreadStays.current());
+    }
+
+    private Reply(final List<Stay> stays) {
+        this.stays = stays;
+    }
+
+    /** For a thread that goes on to wait for it, so that it has no callbacks of the application. */
+    public static <T> Reply<T> awaited() {
+        return new Reply<>(List.of());
+    }
+
     /** Sets what withdraws the request. */
     public void onAbandoned(final Runnable action) {
         onAbandoned.set(action);
@@ -40,15 +58,15 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
     /** Completes with the answer; false if the caller has given up. */
     public boolean deliver(final T value) {
         onAbandoned.set(null);
-        return super.complete(value);
+        return ThreadStays.within(stays, () -> super.complete(value));
     }
 
     /** Completes with a failure. */
     public void fail(final Throwable failure) {
         onAbandoned.set(null);
         // Handlers see the same exception whether they depend on this stage or on a later one.
-        super.completeExceptionally(
-                failure instanceof CompletionException ? failure : new CompletionException(failure));
+        final Throwable wrapped = failure instanceof CompletionException ? failure : new CompletionException(failure);
+        final var unused = ThreadStays.within(stays, () -> super.completeExceptionally(wrapped));
     }
 
     @Override
@@ -79,7 +97,7 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return adopt(new Reply<>());
+        return adopt(awaited());
     }
 
     /** Makes a stage one of those that wait for this one. */

@@ -13,18 +13,42 @@ import java.util.concurrent.atomic.AtomicInteger;
  * is sent any more: not even a command that was left behind in a mailbox. Safe from any thread.
  */
 final class WriteGroup implements LockScope.Holding {
-    final LockScope scope;
+    final LockScope scope = new LockScope(List.of(this));
+
+    /** What confirms the shared terms in which the writes were called. */
+    final List<LockScope.Holding> sources;
+
     final CompletableFuture<Void> over = new CompletableFuture<>();
 
+    private final List<Stay> stays;
     private final AtomicInteger writes = new AtomicInteger(1);
     private final Runnable onOver;
     private volatile boolean isAwaitedByCaller;
+    private volatile boolean isLost;
 
     /** Begins with one write. */
-    WriteGroup(final List<LockScope.Holding> locks, final boolean isBlocking, final Runnable onOver) {
+    WriteGroup(
+            final List<LockScope.Holding> sources,
+            final List<Stay> stays,
+            final boolean isBlocking,
+            final Runnable onOver) {
+        this.sources = sources;
+        this.stays = stays;
         this.onOver = onOver;
         isAwaitedByCaller = isBlocking;
-        scope = new LockScope(List.of(this, () -> LockScope.worstOf(locks)));
+    }
+
+    boolean isOfStayIn(final OpenTerm term) {
+        return stays.stream().anyMatch(stay -> stay.isIn(term));
+    }
+
+    boolean isInAnyTerm() {
+        return !sources.isEmpty() || !stays.isEmpty();
+    }
+
+    /** A shared term is lost. The group is not over by that, since a request may be under way. */
+    void onLost() {
+        isLost = true;
     }
 
     /** Adds a write; false if it is too late for that. */
@@ -53,6 +77,8 @@ final class WriteGroup implements LockScope.Holding {
 
     @Override
     public LockScope.Standing standing() {
-        return over.isDone() ? LockScope.Standing.LOST : LockScope.Standing.SAFE;
+        // A loss is reported before its source is safe again, so the sources are read first.
+        final LockScope.Standing ofTerms = LockScope.worstOf(sources).or(LockScope.worstOf(stays));
+        return isLost || over.isDone() ? LockScope.Standing.LOST : ofTerms;
     }
 }

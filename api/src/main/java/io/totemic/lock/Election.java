@@ -14,10 +14,30 @@ import java.util.Optional;
  */
 @DoNotImplement
 public interface Election extends AutoCloseable {
-    /** Whether this candidate certainly leads at this moment. */
+    /** What a leader does for as long as it leads. */
+    @FunctionalInterface
+    interface Work {
+        /** Returns or throws when its thread is interrupted, or the term is not held any more. */
+        void run(Term term) throws Exception;
+    }
+
+    /**
+     * Runs this work in each term of this candidate, on a thread of its own, and returns at once. At the end of a term
+     * the thread is interrupted. The next term of this candidate begins only when the work has returned, and so does
+     * that of any other unless this one was cut off. Writes that the work calls after the term has passed on are
+     * refused. If the work returns or throws by itself, this candidate resigns, and stands again after a second.
+     *
+     * @throws IllegalStateException if this election has its work already
+     */
+    void run(Work work);
+
+    /** Whether this candidate certainly leads at this moment; see {@link #token}. */
     boolean isLeader();
 
-    /** The fencing token, if this candidate certainly leads at this moment. Sends nothing. */
+    /**
+     * The fencing token, if this candidate certainly leads at this moment. Sends nothing. A thread that gets a token
+     * has its writes refused once that term is over, until it asks again. If a leader gets none, its term is over.
+     */
     Optional<Place> token();
 
     /** Lets the next candidate lead, and waits behind all others. Has no effect unless this candidate leads. */

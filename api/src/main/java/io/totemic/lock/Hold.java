@@ -5,19 +5,23 @@
 package io.totemic.lock;
 
 import io.totemic.async.Deadline;
-import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenTerm;
+import io.totemic.async.OpenTerms;
+import io.totemic.async.Stay;
+import io.totemic.async.ThreadStays;
 import io.totemic.lock.LockTable.Mode;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
  * What a thread was granted, and how often it has entered each side of the lock. Used only by that thread,
- * except for {@link #standing}.
+ * except as a {@link Stay}.
  */
-final class Hold implements HeldLocks.OfThread {
+final class Hold implements Stay {
 
     /** The longest wait for the cluster to say what has become of a grant. */
     static final Duration IN_DOUBT_MAX = Duration.ofSeconds(30);
@@ -90,24 +94,44 @@ final class Hold implements HeldLocks.OfThread {
 
     /** The thread writes nothing after a loss of which it has not been told. */
     void onTold(final boolean isHeld) {
+        held.term().setOwner(isHeld ? Thread.currentThread() : null);
         if (isHeld) {
-            held.term().addToThread(this);
+            ThreadStays.enter(this);
         } else {
-            held.term().removeFromThread(this);
+            ThreadStays.leave(this);
         }
     }
 
     @Override
-    public String key() {
-        return held.key();
+    public boolean guards(final OpenTerms terms) {
+        return held.term().isOf(terms);
+    }
+
+    @Override
+    public boolean binds() {
+        return !isLeftInOrder;
+    }
+
+    @Override
+    public Optional<String> refusal() {
+        return held.isHeld() || isLeftInOrder || (held.isInDoubt() && !isGivenUp())
+                ? Optional.empty()
+                : Optional.of("this thread has lost lock " + held.key() + ": unlock it, and begin its work anew");
+    }
+
+    @Override
+    public boolean isIn(final OpenTerm term) {
+        return term.equals(held.term());
+    }
+
+    @Override
+    public boolean isOfLock() {
+        return true;
     }
 
     @Override
     public LockScope.Standing standing() {
-        if (held.isHeld() || isLeftInOrder) {
-            return LockScope.Standing.SAFE;
-        }
-        return held.isInDoubt() && !isGivenUp() ? LockScope.Standing.IN_DOUBT : LockScope.Standing.LOST;
+        return held.term().standing();
     }
 
     /** Whether the lock was released although the thread has not left it, because the thread was told of a loss. */

@@ -15,15 +15,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.apache.pekko.Done;
 
 /**
  * Makes one node the leader, for code that is no actor. Open it under the same name on each node that may lead:
  *
  * <pre>
- * LeaderElection election = LeaderElection.open(totemic, "billing");
- * election.token().ifPresent(token -&gt; database.bill(token));
+ * LeaderElection.open(totemic, "billing").run(term -&gt; {
+ *     while (term.isHeld()) {
+ *         database.bill(term.token());
+ *         Thread.sleep(1000);
+ *     }
+ * });
  * </pre>
  *
  * <p>The leader holds a lock, with the guarantees of {@link LockTable}. It remains the leader until it resigns, ends or
@@ -44,7 +47,7 @@ public final class LeaderElection implements Election, AutoCloseable {
         /**
          * This node leads.
          *
-         * @param token greater than those of all earlier leaders; may be the same again if nobody has led in between
+         * @param token greater than those of all earlier terms, also of this node
          */
         default void onElected(final Place token) {}
 
@@ -59,8 +62,9 @@ public final class LeaderElection implements Election, AutoCloseable {
     private LeaderElection(final TotemicNode totemic, final String name, final Listener listener) {
         this.totemic = totemic;
         final String table = Candidate.tableOf(totemic.services().resolve(Candidate.ELECTIONS::groupOf, name));
-        locks = new Locks(LockEngine.of(totemic).open(totemic, table), NamePrefix.NONE, true);
-        candidate = new Candidate(this::request, totemic.services().callbacks(), listener);
+        final LockEngine.Table opened = LockEngine.of(totemic).open(totemic, table);
+        locks = new Locks(opened, NamePrefix.NONE, true);
+        candidate = new Candidate("election " + name, LockEngine.hostOf(totemic, opened), listener);
         candidate.stand();
         totemic.services().activities().add(Activities.Kind.OFFICE, this::isOver, this::closeAsync);
     }
@@ -69,18 +73,9 @@ public final class LeaderElection implements Election, AutoCloseable {
         return isClosed() && !candidate.holdsLock();
     }
 
-    /** Without a time limit, only a table that has ended refuses. */
-    private void request(final Consumer<LockGrant> onGranted) {
-        locks.acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, null).thenAccept(attempt -> {
-            if (attempt instanceof Locks.Held held) {
-                onGranted.accept(held.caller());
-            }
-        });
-    }
-
     /** Makes this node a candidate until it is closed. Open an election once on each node. */
     public static LeaderElection open(final Totemic totemic, final String name) {
-        return open(totemic, name, new Listener() {});
+        return open(totemic, name, Candidate.UNHEARD);
     }
 
     /** The same, with a listener. */
@@ -90,12 +85,17 @@ public final class LeaderElection implements Election, AutoCloseable {
 
     /** Makes any node a candidate, such as one of the test kit. */
     public static LeaderElection open(final TotemicNode totemic, final String name) {
-        return open(totemic, name, new Listener() {});
+        return open(totemic, name, Candidate.UNHEARD);
     }
 
     /** The same, with a listener. */
     public static LeaderElection open(final TotemicNode totemic, final String name, final Listener listener) {
         return new LeaderElection(totemic, name, Objects.requireNonNull(listener, "listener"));
+    }
+
+    @Override
+    public void run(final Work work) {
+        candidate.run(work);
     }
 
     /** Whether this node certainly leads at this moment; see {@link #token}. */
@@ -106,7 +106,7 @@ public final class LeaderElection implements Election, AutoCloseable {
 
     /**
      * The fencing token, if this node certainly leads at this moment. Sends nothing. It is also empty while the quorum
-     * lease of the node is not held, as after a pause of the process, of which a listener learns only later.
+     * lease of the node is not held, as after a pause of the process. The term is over then, and the listener is told.
      */
     @Override
     public Optional<Place> token() {
@@ -160,11 +160,13 @@ public final class LeaderElection implements Election, AutoCloseable {
     /** Begins {@link #closeAsync}, and does not wait. */
     @Override
     public void close() {
+        candidate.forgetAnswer();
         locks.close();
     }
 
     /** This node neither leads nor is a candidate from now on. Completes when another one may lead. */
     public CompletionStage<Done> closeAsync() {
+        close();
         return locks.closeAsync();
     }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -50,12 +51,26 @@ public interface LockEngine {
         return table.equals(DEFAULT_TABLE) || !node.services().prefix().contains(table);
     }
 
+    /** What a candidate for the one lock of this table needs. Without a time limit, only an ended table refuses. */
+    static Candidate.Host hostOf(final TotemicNode node, final Table table) {
+        final Consumer<Consumer<LockGrant>> request = onGranted -> {
+            final var unused = table.acquireBlocking(Candidate.KEY, Mode.EXCLUSIVE, null)
+                    .thenAccept(attempt -> {
+                        if (attempt instanceof Locks.Held held) {
+                            onGranted.accept(held.caller());
+                        }
+                    });
+        };
+        final TotemicNode.Services services = node.services();
+        return new Candidate.Host(request, services.callbacks(), services.handlers(), services::after);
+    }
+
     /** The calls to one table. {@link Locks} explains them. Safe from any thread. */
     interface Table {
         /** With {@code isPunctual}, the request ends with its timeout even if the table is starting. */
         CompletionStage<Locks.Attempt> acquire(String key, Mode mode, Duration timeout, boolean isPunctual);
 
-        /** For a thread that goes on to wait for the answer. The table itself completes the future. */
+        /** For a caller that waits or only passes the answer on, on the table's thread. Its term is not shared. */
         CompletableFuture<Locks.Attempt> acquireBlocking(String key, Mode mode, Duration timeout);
 
         CompletionStage<LockTable.State> state(String key);

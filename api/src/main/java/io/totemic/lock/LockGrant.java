@@ -5,7 +5,7 @@
 package io.totemic.lock;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerm;
 import io.totemic.replicated.Place;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public interface LockGrant {
     boolean isReleased();
 
     /** What connects this lock with the writes of its node or client. */
-    HeldLocks.Term term();
+    OpenTerm term();
 
     /** The lock passes on when the writes of its term are over. */
     void release();

@@ -8,6 +8,7 @@ import io.totemic.NamePrefix;
 import io.totemic.Totemic;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
+import io.totemic.async.ThreadStays;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.replicated.Place;
@@ -132,9 +133,18 @@ public final class Locks implements AutoCloseable {
          * Whether the lock is certainly held at this moment. This also becomes false, without any message, when the
          * lease of the node or client runs out. It can become true again, unless {@link #whenLost} is complete: a ring
          * that changes suspends the lock, but nobody else need have had it.
+         *
+         * <p>A thread that gets true has its writes refused once the lock is lost, until it asks again or the lock is
+         * released.
          */
         public boolean isHeld() {
-            return caller.isHeld();
+            final boolean isHeld = caller.isHeld();
+            if (isHeld) {
+                relyOn();
+            } else {
+                ThreadStays.leave(caller);
+            }
+            return isHeld;
         }
 
         /** Completes when the lock has passed to others, or when its table, node or client is closed. */
@@ -190,6 +200,10 @@ public final class Locks implements AutoCloseable {
             final var unused = caller.downgrade();
         }
 
+        void relyOn() {
+            ThreadStays.enter(Assurance.ofLock(caller));
+        }
+
         LockGrant caller() {
             return caller;
         }
@@ -239,7 +253,11 @@ public final class Locks implements AutoCloseable {
      * @throws InterruptedException if the thread is interrupted; it does not hold the lock then
      */
     public Attempt tryLock(final String key, final Mode mode, final Duration timeout) throws InterruptedException {
-        return awaitAttempt(keys.resolve(key), mode, timeout);
+        final Attempt attempt = awaitAttempt(keys.resolve(key), mode, timeout);
+        if (attempt instanceof Held held) {
+            held.caller.term().share();
+        }
+        return attempt;
     }
 
     private Attempt awaitAttempt(final String key, final Mode mode, final Duration timeout)

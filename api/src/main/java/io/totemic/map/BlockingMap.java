@@ -76,7 +76,8 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
             throw new UnsupportedOperationException(readOnlyBecause.get());
         }
         final UnaryOperator<BlockingCall<K, V>> fenced = fencing.get();
-        final Optional<PendingWrite> write = store.heldLocks().map(locks -> Refusals.beginWrite(locks, true));
+        final Optional<PendingWrite> write = store.terms()
+                .map(terms -> isFenced ? Refusals.beginFencedWrite(terms, true) : Refusals.beginWrite(terms, true));
         try {
             return work.apply(new RunningFunctions.Call<>(fenced.apply(store.blocking(limit, write))));
         } finally {

@@ -5,8 +5,9 @@
 package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
+import io.totemic.async.Stay;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
@@ -59,17 +60,18 @@ public interface MapStore<K, V> {
     <T> CompletionStage<T> update(Supplier<EncodedKey> key, Function<Stored, Decision<T>> function);
 
     /** Empty until the store knows its node. */
-    Optional<HeldLocks> heldLocks();
+    Optional<OpenTerms> terms();
 
     /** Whether the current thread holds a lock, so that its plain writes may rely on what it has read. */
     default boolean isCallerUnderLock() {
-        return heldLocks().filter(HeldLocks::isThreadUnderLock).isPresent();
+        return terms().filter(all -> all.staysOfThread().stream().anyMatch(Stay::isOfLock))
+                .isPresent();
     }
 
     /**
      * Begins a call of a thread that waits, for no longer than the timeout of the map and than {@code limit}.
      *
-     * @param write empty if the call only reads, or if {@link #heldLocks} was empty
+     * @param write empty if the call only reads, or if {@link #terms} was empty
      */
     BlockingCall<K, V> blocking(Duration limit, Optional<PendingWrite> write);
 

@@ -7,9 +7,10 @@ package io.totemic.map;
 import io.totemic.UnsendableMessageException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.CalledWrites;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
+import io.totemic.async.Stay;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -17,6 +18,7 @@ import io.totemic.replicated.ReplicatedStateMachine.Refused;
 import io.totemic.replicated.ReplicatedStateMachine.TryAgain;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,19 +55,33 @@ public final class Refusals {
         return new NotDoneException(notDone.reason(), notDone.explanation());
     }
 
-    /** Begins a write of the current thread. Throws {@link NotDoneException} if the thread has lost a lock unawares. */
-    public static PendingWrite beginWrite(final HeldLocks locks, final boolean isBlocking) {
-        final Optional<String> lost = locks.lostByThread();
-        if (lost.isPresent()) {
-            throw new NotDoneException(
-                    Reason.REFUSED, "this thread has lost lock " + lost.get() + ": unlock it, and begin its work anew");
+    /** Begins a write of the current thread. Throws {@link NotDoneException} if a term of that thread is over. */
+    public static PendingWrite beginWrite(final OpenTerms terms, final boolean isBlocking) {
+        final List<Stay> stays = terms.staysOfThread();
+        // A release that begins after the check below must find this write.
+        final PendingWrite write = terms.begin(stays, isBlocking);
+        for (final Stay stay : stays) {
+            final Optional<String> refusal = stay.refusal();
+            if (refusal.isPresent()) {
+                write.end();
+                throw new NotDoneException(Reason.REFUSED, refusal.get());
+            }
         }
-        return locks.beginWriteOfThread(isBlocking);
+        return write;
     }
 
-    /** The same for a write to a map that does not block. The map itself judges one that has a fence. */
-    public static PendingWrite beginWrite(final HeldLocks locks, final EncodedWrites writes) {
-        return writes.fence() == null ? beginWrite(locks, false) : locks.beginWrite();
+    /** The same for a write to a map that does not block. */
+    public static PendingWrite beginWrite(final OpenTerms terms, final EncodedWrites writes) {
+        return writes.fence() == null ? beginWrite(terms, false) : beginFencedWrite(terms, false);
+    }
+
+    /** Begins a write with a fence. If its term is over already, the map judges it by its token. */
+    static PendingWrite beginFencedWrite(final OpenTerms terms, final boolean isBlocking) {
+        return terms.begin(
+                terms.staysOfThread().stream()
+                        .filter(stay -> stay.refusal().isEmpty())
+                        .toList(),
+                isBlocking);
     }
 
     /** Throws {@link NotDoneException} if the close of a node or client has dropped any of its writes. */

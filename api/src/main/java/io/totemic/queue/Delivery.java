@@ -35,6 +35,11 @@ public record Delivery(
         void end(JobClaim claim, JobEnd how);
 
         CompletionStage<Boolean> extend(JobClaim claim, int seconds);
+
+        /** False while the queue may have taken claims away, and has not said so yet. Safe from any thread. */
+        default boolean areClaimsCertain() {
+            return true;
+        }
     }
 
     public void end(final JobEnd how) {

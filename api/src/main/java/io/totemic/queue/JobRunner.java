@@ -10,10 +10,12 @@ import io.totemic.async.CalledWrites;
 import io.totemic.async.ExitWatch;
 import io.totemic.async.Gate;
 import io.totemic.async.JobObserver;
+import io.totemic.async.Stay;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Shown;
 import io.totemic.queue.data.Ending;
 import io.totemic.queue.data.JobEnd;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -113,13 +115,14 @@ final class JobRunner<T> {
             return;
         }
         final RunningJob<T> job = new RunningJob<>(delivery, value, source.callbacks);
+        final Stay claim = new ClaimStay(source.activities.terms(), delivery.withoutValue());
         final JobObserver observer = source.activities.observer();
         stageOf(() -> observer.observeRun(
                         source.queue,
                         job.id(),
                         job.attempt(),
                         delivery.context(),
-                        () -> CalledWrites.runTerm(() -> work.start(job))))
+                        () -> CalledWrites.runTerm(List.of(claim), () -> work.start(job))))
                 // Not whenComplete, which would wrap the failure and ask it for its message.
                 .handle((result, failure) -> {
                     if (failure == null) {

@@ -58,7 +58,7 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
         if (!gate.enter()) {
             return;
         }
-        final CompletableFuture<Void> term = CalledWrites.runTerm(() -> {
+        final CompletableFuture<Void> term = CalledWrites.runTerm(List.of(), () -> {
             if (next instanceof TopicEvent.Published<T> event) {
                 listener.onEvent(event.place(), event.key(), event.value());
             } else if (next instanceof TopicEvent.Missed<T> gap) {

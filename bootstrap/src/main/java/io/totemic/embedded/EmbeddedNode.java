@@ -11,6 +11,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.client.Coordinator;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.FencedSemaphore;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
@@ -47,7 +48,7 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     EmbeddedNode(final Totemic totemic, final ExitHook exitHook) {
         this.totemic = totemic;
         this.exitHook = exitHook;
-        coordinator = new NodeCoordinator(totemic, totemic.system().settings().config());
+        coordinator = NodeCoordinator.of(totemic);
     }
 
     /**
@@ -78,6 +79,11 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
         return coordinator.readWriteLock(key);
+    }
+
+    @Override
+    public FencedSemaphore semaphore(final String name, final int permits) {
+        return coordinator.semaphore(name, permits);
     }
 
     @Override

@@ -4,7 +4,6 @@
  */
 package io.totemic.embedded;
 
-import com.typesafe.config.Config;
 import io.totemic.NamePrefix;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -13,10 +12,12 @@ import io.totemic.client.Handles;
 import io.totemic.keeper.Keeper;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.FencedSemaphore;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
+import io.totemic.lock.Semaphores;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.Refusals;
@@ -25,6 +26,7 @@ import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
+import io.totemic.spi.ApplicationStart;
 import io.totemic.spi.NodeServices;
 import io.totemic.topic.ReplicatedTopic;
 import io.totemic.topic.TopicSettings;
@@ -36,7 +38,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The {@link Coordinator} of a node that runs in an {@link EmbeddedNode} or in a simulation. */
+/** The {@link Coordinator} of a node of an application, however that was started. */
 @InternalApi
 public final class NodeCoordinator implements Coordinator {
 
@@ -45,17 +47,38 @@ public final class NodeCoordinator implements Coordinator {
     private final TotemicNode totemic;
     private final NamePrefix prefix;
     private final Locks locks;
+    private final Semaphores semaphores;
     private final Handles handles = new Handles();
     private final Map<String, LeaderElection> elections = new HashMap<>();
 
-    /** Opens the lock table that all such nodes have, and lets the node keep the states of the cluster. */
-    public NodeCoordinator(final TotemicNode totemic, final Config settings) {
+    /** Makes each node of an application open its coordinator when it starts. Named in {@code reference.conf}. */
+    public static final class Starter implements ApplicationStart, Coordinator.OfNodes {
+        @Override
+        public void onStart(final TotemicNode node) {
+            final var unused = of(node);
+        }
+
+        @Override
+        public Coordinator of(final TotemicNode node) {
+            return NodeCoordinator.of(node);
+        }
+    }
+
+    /** The first call opens the lock table that all such nodes have, and lets the node keep the cluster's states. */
+    public static NodeCoordinator of(final TotemicNode node) {
+        return NodeServices.of(node).resources().only(NodeCoordinator.class, () -> new NodeCoordinator(node));
+    }
+
+    private NodeCoordinator(final TotemicNode totemic) {
         this.totemic = totemic;
-        prefix = totemic.services().prefix();
-        if (settings.getBoolean(KEEP)) {
+        final NodeServices services = NodeServices.of(totemic);
+        prefix = services.prefix();
+        if (services.config().getBoolean(KEEP)) {
             Keeper.startBesideApplication(totemic);
         }
         locks = Locks.open(totemic, LockEngine.DEFAULT_TABLE);
+        semaphores = new Semaphores(new Semaphores.Host(
+                (key, timeout) -> locks.acquire(key, Mode.EXCLUSIVE, timeout), services.callbacks(), services::after));
     }
 
     @Override
@@ -66,6 +89,11 @@ public final class NodeCoordinator implements Coordinator {
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
         return locks.readWriteLock(key);
+    }
+
+    @Override
+    public FencedSemaphore semaphore(final String name, final int permits) {
+        return semaphores.open(name, permits);
     }
 
     @Override

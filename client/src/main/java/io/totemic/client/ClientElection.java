@@ -4,6 +4,7 @@
  */
 package io.totemic.client;
 
+import io.totemic.client.transport.Transport;
 import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.LeaderElection;
@@ -36,8 +37,10 @@ final class ClientElection implements Election {
         this.loop = loop;
         this.locks = locks;
         this.name = name;
-        candidate =
-                new Candidate(onGranted -> loop.run(() -> request(onGranted)), loop.transport.callbacks(), listener);
+        final Transport threads = loop.transport;
+        final var host = new Candidate.Host(
+                onGranted -> loop.run(() -> request(onGranted)), threads.callbacks(), threads.handlers(), loop::after);
+        candidate = new Candidate("election " + name, host, listener);
         candidate.stand();
     }
 
@@ -55,6 +58,11 @@ final class ClientElection implements Election {
                 loop.after(RETRY_AFTER, () -> request(onGranted));
             }
         });
+    }
+
+    @Override
+    public void run(final Work work) {
+        candidate.run(work);
     }
 
     @Override
@@ -85,6 +93,7 @@ final class ClientElection implements Election {
     @Override
     public void close() {
         isClosed = true;
+        candidate.forgetAnswer();
         // The candidate releases a lost lock when its listener has returned.
         loop.run(() -> {
             if (current.wasGranted()) {

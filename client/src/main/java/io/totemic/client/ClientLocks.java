@@ -288,8 +288,6 @@ final class ClientLocks extends ThreadLocks {
     }
 
     void release(final LeasedLock lock) {
-        // The grant may have come after the application gave up.
-        loop.heldLocks.remove(lock);
         final Runnable withdrawal = () -> refuse(lock, LockTable.Reason.NOT_SERVING, "the request was withdrawn");
         if (!lock.wasGranted()) {
             withdrawal.run();

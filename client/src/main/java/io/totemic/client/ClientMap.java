@@ -5,7 +5,7 @@
 package io.totemic.client;
 
 import io.totemic.PayloadCodec;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -182,8 +182,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     public <T> CompletionStage<T> write(final Supplier<EncodedWrites> writes, final Function<MapResult, T> result) {
         final EncodedWrites encoded = writes.get();
         return calls.callBack(
-                calls.write(Refusals.beginWrite(calls.loop.heldLocks, encoded), terms -> write(encoded, terms)),
-                result);
+                calls.write(Refusals.beginWrite(calls.loop.terms, encoded), terms -> write(encoded, terms)), result);
     }
 
     CompletableFuture<MapResult> write(final EncodedWrites writes, final Terms terms) {
@@ -280,8 +279,8 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     @Override
-    public Optional<HeldLocks> heldLocks() {
-        return Optional.of(calls.loop.heldLocks);
+    public Optional<OpenTerms> terms() {
+        return Optional.of(calls.loop.terms);
     }
 
     @Override

@@ -4,10 +4,13 @@
  */
 package io.totemic.client;
 
+import io.totemic.TotemicNode;
 import io.totemic.annotation.DoNotImplement;
+import io.totemic.annotation.InternalApi;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.FencedSemaphore;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
@@ -18,12 +21,26 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The locks, elections, maps, queues and topics of a cluster. A service class that takes this interface runs on an
- * {@code EmbeddedNode} and on a {@link TotemicClient} alike, and nodes and clients share what has the same name. Safe
+ * The locks, elections, maps, queues and topics of a cluster. A service class that takes this interface runs on any
+ * node and on a {@link TotemicClient} alike, and nodes and clients share what has the same name. Safe
  * from any thread.
  */
 @DoNotImplement
 public interface Coordinator extends AutoCloseable {
+    /** What finds the coordinator of a node. */
+    @InternalApi
+    interface OfNodes {
+        Coordinator of(TotemicNode node);
+    }
+
+    /**
+     * The coordinator of a node, such as the {@code Totemic} of an actor system or a node of the test kit. It is the
+     * same object each time. Closing it makes the node leave.
+     */
+    static Coordinator of(final TotemicNode node) {
+        return node.services().engine(OfNodes.class).of(node);
+    }
+
     /** The lock of this key, which a thread owns and may enter again. */
     FencedLock lock(String key);
 
@@ -40,6 +57,13 @@ public interface Coordinator extends AutoCloseable {
      * @throws IllegalArgumentException if the key is empty or too long, or the timeout is negative
      */
     CompletionStage<Locks.Attempt> acquire(String key, Mode mode, Duration timeout);
+
+    /**
+     * The semaphore of this name. Give the same number of permits everywhere: while they differ, the greatest counts.
+     *
+     * @throws IllegalArgumentException unless it has 1 to 256 permits
+     */
+    FencedSemaphore semaphore(String name, int permits);
 
     /**
      * The durable map of this name. Later calls return the same object, until it is closed.

@@ -254,8 +254,7 @@ final class Lane {
             call.numbering =
                     new Numbering(session, write.state(), session.attachmentTo(write.state()), session.nextNumber());
         }
-        return write.with(new Call.Once(
-                call.numbering.number, !call.write.scope().holdings().isEmpty()));
+        return write.with(new Call.Once(call.numbering.number, call.write.isInAnyTerm()));
     }
 
     /** Tells the attachment of a state that keeps the client waiting, since another node may serve it. */
@@ -517,7 +516,7 @@ final class Lane {
 
     /** A node gives a write up at its deadline, and until then a release must not overtake it. */
     private void endWrite(final Pending call) {
-        if (call.isAstray && !call.write.scope().holdings().isEmpty()) {
+        if (call.isAstray && call.write.isInAnyTerm()) {
             loop.at(call.terms.deadlineNs(), call.write::end);
         } else {
             call.write.end();

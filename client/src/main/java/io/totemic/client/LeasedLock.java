@@ -4,8 +4,8 @@
  */
 package io.totemic.client;
 
-import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenTerm;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.lock.Candidate;
@@ -15,13 +15,11 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.replicated.Place;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * One request of a client for a lock, and the lease under which the lock is held. The loop writes here what the node
@@ -56,14 +54,14 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     private final AtomicBoolean isReleased = new AtomicBoolean();
     private volatile Runnable onChange = () -> {};
     private volatile Place token;
-    private volatile HeldLocks.Term term;
+    private volatile OpenTerm term;
     private volatile long untilNs;
     private volatile int grant;
     private volatile boolean isLost;
     private volatile String trouble;
 
-    /** What the end of the grant means for the writes that were taken under it; null until it has ended. */
-    private final AtomicReference<LockScope.Standing> ending = new AtomicReference<>();
+    /** From then on the term says what becomes of its writes. */
+    private volatile boolean hasEnded;
 
     LeasedLock(final Loop loop, final ClientLocks locks, final Wish wish) {
         this.loop = loop;
@@ -97,14 +95,13 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         }
         if (grant == 0) {
             if (grants == 0) {
-                term = loop.heldLocks.beginTerm();
-                loop.heldLocks.add(this);
+                term = loop.terms.begin(this, loop::nowNs);
             }
             grant = ++grants;
             onChange.run();
         }
         if (term != null) {
-            term.warnIfThreadHasEnded(key());
+            term.lookAtOwner(key());
         }
     }
 
@@ -128,21 +125,21 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
         onChange.run();
     }
 
-    /** The release is about to be sent. Only the blocking calls of other threads may still have this lock in scope. */
+    /** The release is about to be sent. The writes of its term are over. */
     void onReleasing() {
         end(hasLease() ? LockScope.Standing.SAFE : LockScope.Standing.LOST);
     }
 
     private void end(final LockScope.Standing how) {
-        ending.compareAndSet(null, how);
-        loop.heldLocks.remove(this);
+        if (term != null) {
+            term.end(how == LockScope.Standing.LOST);
+        }
+        hasEnded = true;
     }
 
     @Override
     public LockScope.Standing standing() {
-        final boolean hasLease = hasLease();
-        return Objects.requireNonNullElse(
-                ending.get(), hasLease ? LockScope.Standing.SAFE : LockScope.Standing.IN_DOUBT);
+        return hasLease() || hasEnded ? LockScope.Standing.SAFE : LockScope.Standing.IN_DOUBT;
     }
 
     /** The lock will never be held again, and may have passed on. */
@@ -171,7 +168,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
     }
 
     @Override
-    public HeldLocks.Term term() {
+    public OpenTerm term() {
         return term;
     }
 
@@ -212,7 +209,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
 
     @Override
     public void release() {
-        loop.heldLocks.remove(this);
+        Optional.ofNullable(term).ifPresent(OpenTerm::unshare);
         if (!isReleased.getAndSet(true)) {
             loop.run(() -> locks.release(this));
         }

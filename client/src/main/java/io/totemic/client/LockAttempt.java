@@ -56,6 +56,7 @@ final class LockAttempt implements LockEngine.News {
 
     private void answer(final Grant<Locks.Attempt> reply, final ThreadLocks.Outcome outcome, final String shownKey) {
         if (!(outcome instanceof ThreadLocks.Refused refused)) {
+            lock.term().share();
             if (!reply.deliver(new Locks.Held(shownKey, lock, this, lock.token()))) {
                 lock.release();
             }

@@ -4,7 +4,8 @@
  */
 package io.totemic.client;
 
-import io.totemic.async.HeldLocks;
+import io.totemic.async.Activities;
+import io.totemic.async.OpenTerms;
 import io.totemic.client.transport.Transport;
 import io.totemic.log.NodeLoggers;
 import java.time.Duration;
@@ -21,7 +22,8 @@ final class Loop {
     static final Logger LOG = NodeLoggers.get("totemic.CLIENT");
 
     final Transport transport;
-    final HeldLocks heldLocks = new HeldLocks();
+    final Activities activities = new Activities();
+    final OpenTerms terms = activities.terms();
     private final Queue<Runnable> steps = new ArrayDeque<>();
     private boolean isRunning;
 

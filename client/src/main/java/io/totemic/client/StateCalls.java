@@ -227,13 +227,13 @@ final class StateCalls {
 
     /** Makes a write that the current thread calls now, and waits for. Throws {@link NotDoneException}. */
     <T> T writeAndWait(final Function<Terms, CompletableFuture<T>> send) {
-        final PendingWrite write = Refusals.beginWrite(loop.heldLocks, true);
+        final PendingWrite write = Refusals.beginWrite(loop.terms, true);
         return BlockingCall.await(endWith(write, send.apply(terms(timeout, true, write))));
     }
 
     /** Makes a write that the current thread calls now, and does not wait for. */
     <T> CompletableFuture<T> write(final Function<Terms, CompletableFuture<T>> send) {
-        return write(Refusals.beginWrite(loop.heldLocks, false), send);
+        return write(Refusals.beginWrite(loop.terms, false), send);
     }
 
     <T> CompletableFuture<T> write(final PendingWrite write, final Function<Terms, CompletableFuture<T>> send) {

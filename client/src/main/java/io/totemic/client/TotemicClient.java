@@ -22,10 +22,12 @@ import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.FencedLock;
 import io.totemic.lock.FencedReadWriteLock;
+import io.totemic.lock.FencedSemaphore;
 import io.totemic.lock.Leader;
 import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
+import io.totemic.lock.Semaphores;
 import io.totemic.lock.ThreadLocks;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.MapStore;
@@ -143,13 +145,14 @@ public final class TotemicClient implements Coordinator {
     private final Loop loop;
     private final Attachment attachment;
     private final ClientLocks locks;
+    private final Semaphores semaphores;
     private final ClientWatches watches;
     private final Lane questions;
     private final String name;
     private final Duration timeout;
     private final boolean createsStates;
     private final NamePrefix prefix;
-    private final Activities activities = new Activities();
+    private final Activities activities;
     private final Handles handles = new Handles();
 
     /** The open states, and the closed ones that still have calls or handlers. */
@@ -171,9 +174,12 @@ public final class TotemicClient implements Coordinator {
         this.timeout = timeout;
         this.createsStates = createsStates;
         loop = new Loop(transport);
+        activities = loop.activities;
         attachment = new Attachment(loop, wish, new Parts());
         questions = new Lane(loop, attachment);
         locks = new ClientLocks(loop, attachment, prefix);
+        semaphores = new Semaphores(new Semaphores.Host(
+                (key, patience) -> acquire(key, Mode.EXCLUSIVE, patience), transport.callbacks(), loop::after));
         watches = new ClientWatches(loop, attachment);
         exitHook = new ExitHook(
                 loop, attachment, activities, () -> undrained.stream().anyMatch(StateCalls::hasPendingWrites));
@@ -240,6 +246,11 @@ public final class TotemicClient implements Coordinator {
     @Override
     public FencedReadWriteLock readWriteLock(final String key) {
         return locks.readWriteLock(key);
+    }
+
+    @Override
+    public FencedSemaphore semaphore(final String name, final int permits) {
+        return semaphores.open(name, permits);
     }
 
     @Override
@@ -385,7 +396,7 @@ public final class TotemicClient implements Coordinator {
     public synchronized Election election(final String name) {
         elections.values().removeIf(Election::isClosed);
         final Election known = elections.get(prefix.resolve(name));
-        return known != null ? known : election(name, new LeaderElection.Listener() {});
+        return known != null ? known : election(name, Candidate.UNHEARD);
     }
 
     @Override

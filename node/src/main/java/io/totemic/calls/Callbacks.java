@@ -6,6 +6,7 @@ package io.totemic.calls;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.HandlerThreads;
+import io.totemic.async.ThreadStays;
 import io.totemic.threads.ThreadShortage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,7 +29,7 @@ public final class Callbacks {
         return task -> {
             try {
                 // A fork-join pool queues the task before it asks for a thread.
-                ThreadShortage.attempt("callbacks", () -> pool.execute(task));
+                ThreadShortage.attempt("callbacks", () -> pool.execute(() -> ThreadStays.apart(task)));
             } catch (final RejectedExecutionException gone) {
                 task.run();
             }

@@ -246,14 +246,14 @@ public final class PendingCalls {
     public <T> Reply<T> callBlocking(
             final long bytes, final Deadline deadline, final Fallback<T> fallback, final Consumer<Call<T>> send)
             throws InterruptedException {
-        return callBlocking(new Call<>(new Reply<>(), bytes, fallback, true), deadline, send);
+        return callBlocking(new Call<>(Reply.awaited(), bytes, fallback, true), deadline, send);
     }
 
     /** The same for a write, which ends with the answer of the service. */
     public <T> Reply<T> writeBlocking(
             final PendingWrite write, final long bytes, final Deadline deadline, final Consumer<Call<T>> send)
             throws InterruptedException {
-        final Call<T> call = new Call<>(new Reply<>(), bytes, notDone(Reason.UNKNOWN), true);
+        final Call<T> call = new Call<>(Reply.awaited(), bytes, notDone(Reason.UNKNOWN), true);
         call.write = write;
         return callBlocking(call, deadline, send);
     }
@@ -281,7 +281,7 @@ public final class PendingCalls {
      * for other callers: if those had to wait for room, each would wait for the other.
      */
     public <T> Reply<T> callBlockingWithoutLimit(final Fallback<T> fallback, final Consumer<Call<T>> send) {
-        final Call<T> call = new Call<>(new Reply<>(), 0, fallback, true);
+        final Call<T> call = new Call<>(Reply.awaited(), 0, fallback, true);
         return sendIf(admitWithoutLimit(call), call, send);
     }
 

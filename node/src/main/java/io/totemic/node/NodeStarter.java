@@ -22,6 +22,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.MemberListener;
+import io.totemic.spi.ApplicationStart;
 import io.totemic.spi.NodeProbe;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
@@ -129,6 +130,7 @@ public final class NodeStarter implements NodeLifecycle {
     @Override
     public CompletionStage<Done> start() {
         if (isGiven) {
+            ApplicationStart.runAll(node);
             return protocolActors.thenApply(started -> Done.getInstance());
         }
         try {
@@ -183,15 +185,17 @@ public final class NodeStarter implements NodeLifecycle {
     private CompletionStage<Done> start(final TotemicSettings settings, final Config cluster) {
         settings.cluster().notices().forEach(notice -> TOTEM.warn("{}", notice));
         if (settings.cluster().system().isKeeper()) {
-            TOTEM.warn("totemic.keep has no effect in an application: only totemic node can be a keeper. A node of"
-                    + " the builder or of the starter keeps the states of the cluster by itself");
+            TOTEM.warn("totemic.keep has no effect in an application: only totemic node can be a keeper. The node"
+                    + " of an application keeps the states of the cluster by itself");
         }
-        return start(
+        final CompletionStage<Done> started = start(
                 settings,
                 Instrumentation.NONE.withFile(
                         isGiven
                                 ? ConfigurationFile.NONE
                                 : new RunningSettings(node, settings.cluster(), cluster, blocking())));
+        ApplicationStart.runAll(node);
+        return started;
     }
 
     CompletionStage<Done> start(final TotemicSettings settings, final Instrumentation instrumentation) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.node;
 
+import com.typesafe.config.Config;
 import io.totemic.NamePrefix;
 import io.totemic.calls.ApplicationSide;
 import io.totemic.calls.Callbacks;
@@ -98,6 +99,11 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
+    public Config config() {
+        return application.system().settings().config();
+    }
+
+    @Override
     public Encryption encryption() {
         return new KeysFacade(requests);
     }
@@ -123,9 +129,9 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
-    public void after(final Duration delay, final Runnable task) {
+    public Runnable after(final Duration delay, final Runnable task) {
         // Not on a dispatcher, which the application may have blocked.
-        application.system().scheduler().scheduleOnce(delay, task, ExecutionContext.parasitic$.MODULE$);
+        return application.system().scheduler().scheduleOnce(delay, task, ExecutionContext.parasitic$.MODULE$)::cancel;
     }
 
     @Override

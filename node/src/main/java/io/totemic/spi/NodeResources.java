@@ -7,7 +7,7 @@ package io.totemic.spi;
 import io.totemic.NamePrefix;
 import io.totemic.Replicas;
 import io.totemic.async.Activities;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.budget.BudgetUse;
 import io.totemic.calls.NodeUsers;
 import io.totemic.config.ClusterConfig;
@@ -22,7 +22,9 @@ import io.totemic.storage.SizesFile;
 import io.totemic.storage.StateDirectory;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +37,7 @@ import java.util.function.Supplier;
 public final class NodeResources implements Replicas.Source {
     private final NodeUsers users = new NodeUsers();
     private final Activities activities = new Activities();
-    private final HeldLocks heldLocks = new HeldLocks();
+    private final Map<Class<?>, Object> only = new HashMap<>();
     private final FencingTokens fencingTokens = new FencingTokens();
     private final HiddenStates hiddenStates = new HiddenStates();
     private final RecordFiles files = new RecordFiles();
@@ -126,8 +128,8 @@ public final class NodeResources implements Replicas.Source {
     }
 
     /** The locks under which the writes of this node are made. */
-    public HeldLocks heldLocks() {
-        return heldLocks;
+    public OpenTerms terms() {
+        return activities.terms();
     }
 
     public FencingTokens fencingTokens() {
@@ -227,5 +229,12 @@ public final class NodeResources implements Replicas.Source {
     @Override
     public CompletionStage<Boolean> forceRecovery(final String group) {
         return registry.forceRecovery(group);
+    }
+
+    /** The one object of this class that the node has. The first call creates it. */
+    public <T> T only(final Class<T> type, final Supplier<T> create) {
+        synchronized (only) {
+            return type.cast(only.computeIfAbsent(type, absent -> create.get()));
+        }
     }
 }

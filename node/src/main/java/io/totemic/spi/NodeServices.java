@@ -4,6 +4,7 @@
  */
 package io.totemic.spi;
 
+import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Activities;
@@ -53,6 +54,9 @@ public interface NodeServices extends TotemicNode.Services {
 
     NodeResources resources();
 
+    /** The configuration of the actor system. */
+    Config config();
+
     default ReplicaRegistry registry() {
         return resources().registry();
     }
@@ -71,9 +75,6 @@ public interface NodeServices extends TotemicNode.Services {
 
     /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
     void watchMember(GroupMember member, Runnable action);
-
-    /** Runs a task later, on the thread of the scheduler. It must only pass that on. */
-    void after(Duration delay, Runnable task);
 
     /** What has happened on this node recently. */
     NodeJournal journal();

@@ -57,7 +57,7 @@ public final class StateTypes {
         return List.copyOf(types);
     }
 
-    private static <T> Stream<T> registered(final Class<T> type) {
+    static <T> Stream<T> registered(final Class<T> type) {
         return REGISTERED.stream().filter(type::isInstance).map(type::cast);
     }
 

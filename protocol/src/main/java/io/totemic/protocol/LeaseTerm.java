@@ -7,6 +7,7 @@ package io.totemic.protocol;
 import io.totemic.annotation.InternalApi;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Connects a {@link QuorumLease} with the lease protocol. It passes the times of tokens to the protocol without a
@@ -65,6 +66,10 @@ public final class LeaseTerm {
     private volatile long tokenNs;
     private volatile long promisedNs = Long.MAX_VALUE;
     private volatile LeaseValue value = LeaseValue.NONE;
+
+    /** The last values of earlier rings, if their promises may still run. */
+    private volatile List<LeaseValue> earlier = List.of();
+
     private volatile List<MemberStart> members = List.of();
     private volatile long absentInformedNs = PAST_NS;
 
@@ -108,8 +113,19 @@ public final class LeaseTerm {
         return value;
     }
 
+    List<LeaseValue> earlier() {
+        return earlier;
+    }
+
     /** Replaces the value. Only the lease protocol calls this. */
     public void publish(final LeaseValue next) {
+        final RingId ended = value.basis().synchronised();
+        if (ended != null && !ended.equals(next.basis().synchronised())) {
+            final long nowNs = nowNs();
+            earlier = Stream.concat(earlier.stream(), Stream.of(value))
+                    .filter(last -> last.protectionNsAt(nowNs) > 0)
+                    .toList();
+        }
         value = next;
         observer.leased(
                 next.basis().primary(), next.basis().notBeforeNs(), next.isInForce() ? next.untilNs() : PAST_NS);

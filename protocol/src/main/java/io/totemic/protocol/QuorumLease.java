@@ -55,6 +55,23 @@ public final class QuorumLease {
         return value.isHeldAt(term.nowNs()) && ring.equals(value.basis().synchronised());
     }
 
+    /** The same, but also on a later ring, for as long as the promises last that this node had on that one. */
+    @InternalApi
+    public boolean lastsFrom(final RingId ring) {
+        final LeaseValue value = term.value();
+        final long nowNs = term.nowNs();
+        return value.isHeldAt(nowNs)
+                && (ring.equals(value.basis().synchronised())
+                        || term.earlier().stream()
+                                .anyMatch(last -> ring.equals(last.basis().synchronised()) && last.isHeldAt(nowNs)));
+    }
+
+    /** Whether this is the latest ring of this node. */
+    @InternalApi
+    public boolean isLatest(final RingId ring) {
+        return ring.equals(term.value().basis().installed());
+    }
+
     /** For how long the lease of the current ring still waits for those of earlier rings to end. */
     @InternalApi
     public Duration untilStart() {

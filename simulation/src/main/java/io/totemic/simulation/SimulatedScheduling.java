@@ -4,6 +4,7 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.async.ThreadStays;
 import io.totemic.simulation.user.Loop;
 import io.totemic.simulation.user.Owner;
 import java.util.ArrayList;
@@ -273,7 +274,8 @@ final class SimulatedScheduling implements Loop {
         countStep();
         final int waiting = tasks.size();
         running = action;
-        taskWatch.run(action);
+        // One thread stands for all threads of all nodes.
+        ThreadStays.apart(() -> taskWatch.run(action));
         running = null;
         if (tasks.size() > waiting + 1) {
             tasks.subList(waiting, tasks.size()).sort(TaskOrder.INSTANCE);

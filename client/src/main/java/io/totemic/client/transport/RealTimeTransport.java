@@ -7,6 +7,7 @@ package io.totemic.client.transport;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
 import io.totemic.async.HandlerThreads;
+import io.totemic.async.ThreadStays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -78,7 +79,8 @@ public abstract class RealTimeTransport implements Transport {
         return this::callBack;
     }
 
-    private void callBack(final Runnable task) {
+    private void callBack(final Runnable given) {
+        final Runnable task = () -> ThreadStays.apart(given);
         if (callbacks.getActiveThreadCount() < callbacks.getPoolSize()) {
             callbacks.execute(task);
         } else {

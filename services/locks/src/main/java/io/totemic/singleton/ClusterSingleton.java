@@ -5,14 +5,23 @@
 package io.totemic.singleton;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.engine.LockType;
+import io.totemic.post.InOffice;
+import io.totemic.post.Post;
+import io.totemic.post.Recipient;
+import io.totemic.post.Recipients;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -21,8 +30,8 @@ import org.apache.pekko.actor.typed.Behavior;
  * this actor under the same name on each node that may run the instance.
  *
  * <p>The instance runs on the node that has the lock of that singleton. It continues while other nodes
- * come, leave or crash. When its node loses the ring or quorum, the instance is stopped. If the node turns out to still
- * have the lock, a new instance is started there, so an instance must keep elsewhere what it cannot lose. A node that
+ * come, leave or crash. When its node loses the ring or quorum, the instance is stopped, and its node
+ * waits behind the others. An instance must keep elsewhere what it cannot lose. A node that
  * leaves stops its instance first and lets another node start the next one; so does a node whose singleton receives
  * {@link HandOver} or is stopped. If the instance is still busy after {@code totemic.replicas.hand-over}, the node
  * ends without notice, and the others wait as for one that is cut off.
@@ -38,6 +47,9 @@ import org.apache.pekko.actor.typed.Behavior;
  * timeout: 9 s with three nodes and default settings. An instance on another node continues.
  */
 public final class ClusterSingleton {
+
+    /** The name of the one office that a singleton has. */
+    private static final String ONLY = "";
 
     private ClusterSingleton() {}
 
@@ -89,7 +101,7 @@ public final class ClusterSingleton {
     /** Like {@link #create(TotemicNode, String, Supplier)}, for instances that need the token of their grant. */
     public static <M> Behavior<Command<M>> create(
             final TotemicNode node, final String name, final Function<Place, Behavior<M>> instance) {
-        return SingletonActor.create(node, name, SingletonLock.create(node, name, Optional.empty()), instance);
+        return SingletonActor.create(node, name, Optional.empty(), dutyOf(instance));
     }
 
     /** Like {@link #create(TotemicNode, String, Function)}, with another takeover delay. */
@@ -98,7 +110,78 @@ public final class ClusterSingleton {
             final String name,
             final Duration handOverDelay,
             final Function<Place, Behavior<M>> instance) {
-        return SingletonActor.create(
-                node, name, SingletonLock.create(node, name, Optional.of(handOverDelay)), instance);
+        return SingletonActor.create(node, name, Optional.of(handOverDelay), dutyOf(instance));
+    }
+
+    private static <M> SingletonActor.Duty dutyOf(final Function<Place, Behavior<M>> instance) {
+        return new SingletonActor.Duty(
+                office -> InOffice.<M, Void, M>of(
+                        office, (message, replyTo) -> message, () -> instance.apply(office.token())),
+                (office, actor) -> office.whenOver(),
+                () -> {});
+    }
+
+    /**
+     * Lets this node run the singleton until the result is closed, and sends messages to it wherever it runs.
+     *
+     * @param wrap makes the message of the instance from what was sent, and the address for the answer
+     */
+    public static <M, A, C> Recipient<M, A> start(
+            final TotemicNode node,
+            final String name,
+            final Class<M> messages,
+            final Class<A> answers,
+            final BiFunction<M, ActorRef<A>, C> wrap,
+            final Function<Place, Behavior<C>> instance) {
+        Objects.requireNonNull(wrap, "wrap");
+        Objects.requireNonNull(instance, "instance");
+        final Post<M, A> post = postOf(node, name, messages, answers);
+        final CompletableFuture<Void> stopped = new CompletableFuture<>();
+        final var duty = new SingletonActor.Duty(
+                office -> InOffice.of(office, wrap, () -> instance.apply(office.token())),
+                (office, actor) -> post.serve(ONLY, office, actor::tell),
+                () -> stopped.complete(null));
+        final ActorRef<Command<C>> actor =
+                node.services().spawn(SingletonActor.create(node, name, Optional.empty(), duty), "totemic-singleton");
+        post.closeWith(() -> {
+            actor.tell(new HandOver<>());
+            return stopped;
+        });
+        return new OnlyRecipient<>(post);
+    }
+
+    /** Sends messages to a singleton that other nodes have {@linkplain #start started}. */
+    public static <M, A> Recipient<M, A> reach(
+            final TotemicNode node, final String name, final Class<M> messages, final Class<A> answers) {
+        return new OnlyRecipient<>(postOf(node, name, messages, answers));
+    }
+
+    private static <M, A> Post<M, A> postOf(
+            final TotemicNode node, final String name, final Class<M> messages, final Class<A> answers) {
+        final String inCluster = node.services().prefix().resolve(name);
+        LockType.SINGLETONS.checkedGroupOf(inCluster);
+        return new Post<>(node, Post.TO_SINGLETON, inCluster, messages, answers, key -> key);
+    }
+
+    private record OnlyRecipient<M, A>(Recipients<M, A> post) implements Recipient<M, A> {
+        @Override
+        public CompletionStage<Void> tell(final M message) {
+            return post.tell(ONLY, message);
+        }
+
+        @Override
+        public CompletionStage<A> ask(final M message) {
+            return post.ask(ONLY, message);
+        }
+
+        @Override
+        public void close() {
+            post.close();
+        }
+
+        @Override
+        public CompletionStage<Done> closeAsync() {
+            return post.closeAsync();
+        }
     }
 }

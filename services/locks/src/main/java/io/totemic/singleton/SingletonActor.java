@@ -5,35 +5,29 @@
 package io.totemic.singleton;
 
 import io.totemic.TotemicNode;
-import io.totemic.calls.NodeUsers;
 import io.totemic.calls.WholeSteps;
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.Candidate;
+import io.totemic.lock.LockEngine;
+import io.totemic.lock.Office;
+import io.totemic.lock.engine.LockType;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.Effects;
-import io.totemic.protocol.QuorumLease;
 import io.totemic.replicated.Place;
-import io.totemic.replicated.Role;
 import io.totemic.singleton.ClusterSingleton.Command;
 import io.totemic.singleton.ClusterSingleton.GetStatus;
 import io.totemic.singleton.ClusterSingleton.HandOver;
 import io.totemic.singleton.ClusterSingleton.Status;
 import io.totemic.singleton.ClusterSingleton.Tell;
-import io.totemic.singleton.SingletonSignal.DepartureOver;
-import io.totemic.singleton.SingletonSignal.InLineAgain;
-import io.totemic.singleton.SingletonSignal.InstanceEnded;
-import io.totemic.singleton.SingletonSignal.LockChanged;
-import io.totemic.singleton.SingletonSignal.LockReceived;
-import io.totemic.singleton.SingletonSignal.NodeLeaving;
-import io.totemic.singleton.core.Instance;
-import io.totemic.singleton.core.InstanceEffect;
-import io.totemic.spi.NodeServices;
+import io.totemic.singleton.SingletonSignal.Deposed;
+import io.totemic.singleton.SingletonSignal.Elected;
+import io.totemic.singleton.SingletonSignal.Withdrawn;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.DeathPactException;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.Terminated;
@@ -43,167 +37,168 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.slf4j.Logger;
 
-/**
- * Acquires the lock of the singleton on one node and runs the instance while the node has it. Applies the effects of
- * {@link Instance}.
- */
+/** The parent of the instances of a singleton on one node. Its {@link Candidate} says when one is to run. */
 final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
-
-    private static final Duration IN_LINE_AGAIN_AFTER = Duration.ofSeconds(1);
-
-    /** After this time, a leaving node waits only for its instance, not for the cluster to take note. */
-    private static final Duration DEPARTURE = Duration.ofSeconds(2);
 
     private static final Logger SINGLETON = NodeLoggers.get("totemic.SINGLETON");
 
+    /**
+     * What a singleton runs.
+     *
+     * @param serve gives an instance its messages from other nodes, and completes when the instance is to stop
+     */
+    record Duty(
+            Function<Office, Behavior<Object>> instance,
+            BiFunction<Office, ActorRef<Object>, CompletionStage<?>> serve,
+            Runnable onStopped) {}
+
+    private final TotemicNode node;
     private final String name;
-    private final ActorRef<SingletonLock.Command> lock;
-    private final ActorRef<SingletonLock.Event> owner;
-    private final Function<Place, Behavior<M>> behavior;
-    private final CompletableFuture<QuorumLease> lease;
-    private final Instance<Place> core = new Instance<>();
-    private final Effects<InstanceEffect<Place>> effects = new Effects<>();
-    private ActorRef<M> instance;
+    private final Duty duty;
+    private final LockEngine.Table table;
+    private final Candidate candidate;
+
+    /** Completes when this actor has stopped or is restarted. */
+    private final CompletableFuture<Void> gone = new CompletableFuture<>();
+
+    /** The last term that the candidate has begun. */
+    private volatile Elected<M> offered;
+
+    /** The last term that has had an instance. */
+    private Elected<M> term;
+
+    private ActorRef<Object> instance;
     private Place token = Place.NONE;
     private long droppedMessages;
-    private ClusterSingleton.Lock lockState = new ClusterSingleton.Lock(Role.SUSPENDED, null, 0);
-    private final NodeUsers.User user;
-    private boolean isAwaited;
-    private boolean isDepartureOver;
-    private boolean isOutOfLine;
-    private boolean isNodeLeaving;
-    private boolean isOver;
 
     static <M> Behavior<Command<M>> create(
-            final TotemicNode node,
-            final String name,
-            final Behavior<SingletonLock.Command> lock,
-            final Function<Place, Behavior<M>> instance) {
-        return WholeSteps.only(Behaviors.setup(context -> new SingletonActor<>(context, node, name, lock, instance)));
+            final TotemicNode node, final String name, final Optional<Duration> delay, final Duty duty) {
+        final var table = LockType.tableOfSingleton(node, name, delay);
+        return WholeSteps.only(Behaviors.setup(
+                context -> new SingletonActor<>(context, node, name, LockType.spawn(node, table), duty)));
     }
 
     private SingletonActor(
             final ActorContext<Command<M>> context,
             final TotemicNode node,
             final String name,
-            final Behavior<SingletonLock.Command> lock,
-            final Function<Place, Behavior<M>> behavior) {
+            final LockEngine.Table table,
+            final Duty duty) {
         super(context);
+        this.node = node;
         this.name = name;
-        this.behavior = behavior;
-        lease = node.quorum().lease().toCompletableFuture();
-        // A child would stop together with the instance, and pass the lock on while that is still in a step.
-        this.lock = node.services().spawn(lock, "totemic-singleton-lock");
-        // The instance must not run without its lock: this actor stops when the lock actor stops.
-        context.watch(this.lock);
-        owner = context.messageAdapter(SingletonLock.Event.class, LockReceived::new);
-        this.lock.tell(
-                new SingletonLock.Subscribe(context.messageAdapter(SingletonLock.State.class, LockChanged::new)));
-        this.lock.tell(new SingletonLock.Acquire(owner));
+        this.table = table;
+        this.duty = duty;
+        candidate = new Candidate("singleton " + name, LockEngine.hostOf(node, table), Candidate.UNHEARD);
         final ActorRef<Command<M>> self = context.getSelf();
-        final Runnable leave = () -> self.tell(new NodeLeaving<>());
-        user = NodeServices.of(node).users().add(leave, leave);
+        candidate.serve(office -> {
+            final Elected<M> elected = new Elected<>(office, new CompletableFuture<>());
+            offered = elected;
+            self.tell(elected);
+            if (gone.isDone()) {
+                elected.ended().complete(null);
+            }
+            return elected.ended();
+        });
+        candidate.stand();
     }
 
     @Override
     public Receive<Command<M>> createReceive() {
         return newReceiveBuilder()
                 .onAnyMessage(this::onMessage)
-                .onSignal(Terminated.class, signal -> onLockEnded())
-                .onSignal(PostStop.class, signal -> onEnd())
-                .onSignal(PreRestart.class, signal -> onEnd())
+                .onSignal(PostStop.class, signal -> onGone())
+                .onSignal(PreRestart.class, signal -> onGone())
                 .build();
-    }
-
-    /** A supervisor might resume this actor, and so the instance is stopped before the failure. */
-    private Behavior<Command<M>> onLockEnded() {
-        Optional.ofNullable(instance).ifPresent(getContext()::stop);
-        throw new DeathPactException(lock.unsafeUpcast());
-    }
-
-    private Behavior<Command<M>> onEnd() {
-        getContext().unwatch(lock);
-        lock.tell(SingletonLock.stopAfter(Optional.ofNullable(instance)));
-        user.close();
-        return this;
     }
 
     private Behavior<Command<M>> onMessage(final Command<M> message) {
         if (message instanceof Tell<M> tell) {
-            onTell(tell.message());
-        } else if (message instanceof LockReceived<M> received) {
-            onLock(received.event());
-        } else if (message instanceof LockChanged<M> changed) {
-            final SingletonLock.State state = changed.state();
-            lockState = new ClusterSingleton.Lock(state.role(), state.holder(), state.waiting());
-        } else if (message instanceof InstanceEnded<M>) {
-            instance = null;
-            core.onEnded(effects);
-        } else if (message instanceof HandOver<M>) {
-            isNodeLeaving = false;
-            isOver = isOutOfLine;
-            core.onHandOver(effects);
-        } else if (message instanceof NodeLeaving<M>) {
-            isNodeLeaving = true;
-            isAwaited = true;
-            getContext().scheduleOnce(DEPARTURE, getContext().getSelf(), new DepartureOver<>());
-            core.onHandOver(effects);
-        } else if (message instanceof DepartureOver<M>) {
-            isDepartureOver = true;
-        } else if (message instanceof InLineAgain<M>) {
-            lock.tell(new SingletonLock.Acquire(owner));
-        } else if (message instanceof GetStatus<M> get) {
-            get.replyTo().tell(new Status(core.isRunning(), token, droppedMessages, lockState));
-        }
-        effects.drainTo(this::apply);
-        if (isAwaited && instance == null && (isDepartureOver || isOutOfLine || lockState.role() != Role.SERVING)) {
-            user.letGo();
-        }
-        return isOver ? Behaviors.stopped() : this;
-    }
-
-    private void onTell(final M message) {
-        if (core.isRunning()) {
-            instance.tell(message);
-        } else {
-            droppedMessages++;
-        }
-    }
-
-    private void onLock(final SingletonLock.Event event) {
-        if (event instanceof SingletonLock.Granted granted) {
-            core.onGranted(granted.token(), effects);
-        } else if (event instanceof SingletonLock.Suspended) {
-            core.onSuspended(effects);
-        } else if (event instanceof SingletonLock.Lost) {
-            core.onLost(effects);
-        } else if (event instanceof SingletonLock.Released) {
-            core.onReleased(effects);
-        }
-    }
-
-    private void apply(final InstanceEffect<Place> effect) {
-        if (effect instanceof InstanceEffect.Start<Place> start) {
-            token = start.token();
-            SINGLETON.info("{}: starts on this node, token {}", name, token);
-            // The function of the application runs in the instance, where it may be slow or fail.
-            instance = getContext()
-                    .spawnAnonymous(Behaviors.intercept(
-                            () -> new UnderLease<M>(name, lease),
-                            Behaviors.setup(own -> behavior.apply(start.token()))));
-            getContext().watchWith(instance, new InstanceEnded<>());
-        } else if (effect instanceof InstanceEffect.Stop<Place>) {
+            if (isRunning()) {
+                instance.tell(tell.message());
+            } else {
+                droppedMessages++;
+            }
+        } else if (message instanceof Elected<M> elected && elected.equals(offered)) {
+            start(elected);
+        } else if (message instanceof Deposed<M> deposed
+                && term != null
+                && deposed.office().equals(term.office())) {
             SINGLETON.info("{}: stops on this node", name);
             getContext().stop(instance);
-        } else if (effect instanceof InstanceEffect.Acquire<Place>) {
-            lock.tell(new SingletonLock.Acquire(owner));
-        } else if (effect instanceof InstanceEffect.AcquireLater<Place>) {
-            getContext().scheduleOnce(IN_LINE_AGAIN_AFTER, getContext().getSelf(), new InLineAgain<>());
-        } else if (effect instanceof InstanceEffect.Release<Place>) {
-            lock.tell(new SingletonLock.Release(owner));
-        } else if (effect instanceof InstanceEffect.End<Place>) {
-            isOutOfLine = true;
-            isOver = !isNodeLeaving;
+        } else if (message instanceof GetStatus<M> get) {
+            report(get.replyTo());
+        } else if (message instanceof HandOver<M>) {
+            getContext().pipeToSelf(withdraw(), (done, failure) -> new Withdrawn<>());
+        } else if (message instanceof Withdrawn<M>) {
+            return Behaviors.stopped();
         }
+        return this;
+    }
+
+    private boolean isRunning() {
+        return term != null && !term.office().isOver() && !term.ended().isDone();
+    }
+
+    private void start(final Elected<M> elected) {
+        final Office office = elected.office();
+        if (office.isOver()) {
+            elected.ended().complete(null);
+            return;
+        }
+        term = elected;
+        token = office.token();
+        SINGLETON.info("{}: starts on this node, token {}", name, token);
+        // The children and the executors of the instance write too.
+        office.share();
+        instance = getContext().spawnAnonymous(duty.instance.apply(office));
+        // This actor hears nothing of an instance that outlives its restart, so another one watches it.
+        node.services().spawn(watcher(instance, elected.ended()), "totemic-singleton-watch");
+        final ActorRef<Command<M>> self = getContext().getSelf();
+        final var unused = duty.serve.apply(office, instance).thenRun(() -> self.tell(new Deposed<>(office)));
+    }
+
+    private static Behavior<Void> watcher(final ActorRef<?> watched, final CompletableFuture<Void> ended) {
+        return Behaviors.setup(context -> {
+            context.watch(watched);
+            return Behaviors.receive(Void.class)
+                    .onSignal(Terminated.class, signal -> {
+                        ended.complete(null);
+                        return Behaviors.stopped();
+                    })
+                    .build();
+        });
+    }
+
+    private void report(final ActorRef<Status> replyTo) {
+        final boolean isRunning = isRunning();
+        final Place last = token;
+        final long dropped = droppedMessages;
+        final var unused = table.state(Candidate.KEY).thenAccept(lock -> {
+            final var holder = lock.holders().isEmpty() ? null : lock.holders().get(0);
+            replyTo.tell(new Status(
+                    isRunning, last, dropped, new ClusterSingleton.Lock(lock.role(), holder, lock.waiting())));
+        });
+    }
+
+    /** The table is closed only after the instance, since a closed table keeps no lock for a holder that is stuck. */
+    private CompletionStage<?> withdraw() {
+        return candidate.withdraw().thenCompose(released -> {
+            table.close();
+            return table.whenStopped();
+        });
+    }
+
+    private Behavior<Command<M>> onGone() {
+        gone.complete(null);
+        final Elected<M> last = offered;
+        if (last != null && !last.equals(term)) {
+            last.ended().complete(null);
+        }
+        if (instance != null) {
+            getContext().stop(instance);
+        }
+        final var unused = withdraw().thenRun(duty.onStopped);
+        return this;
     }
 }

@@ -4,20 +4,18 @@
  */
 package io.totemic.singleton;
 
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.Office;
+import java.util.concurrent.CompletableFuture;
 
-/** The messages that the actor of a singleton receives from its own parts and from its node. */
+/** The messages that the actor of a singleton receives from its own parts. */
 sealed interface SingletonSignal<M> extends ClusterSingleton.Command<M> {
 
-    record LockChanged<M>(SingletonLock.State state) implements SingletonSignal<M> {}
+    /** A term has begun. {@code ended} is to complete when its instance has stopped. */
+    record Elected<M>(Office office, CompletableFuture<Void> ended) implements SingletonSignal<M> {}
 
-    record LockReceived<M>(SingletonLock.Event event) implements SingletonSignal<M> {}
+    /** The term is over, and its instance has had the time to answer. */
+    record Deposed<M>(Office office) implements SingletonSignal<M> {}
 
-    record InstanceEnded<M>() implements SingletonSignal<M> {}
-
-    record InLineAgain<M>() implements SingletonSignal<M> {}
-
-    record NodeLeaving<M>() implements SingletonSignal<M> {}
-
-    record DepartureOver<M>() implements SingletonSignal<M> {}
+    /** This node is no candidate any more, and holds nothing. */
+    record Withdrawn<M>() implements SingletonSignal<M> {}
 }

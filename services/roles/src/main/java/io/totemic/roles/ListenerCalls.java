@@ -4,9 +4,12 @@
  */
 package io.totemic.roles;
 
+import io.totemic.async.ThreadStays;
 import io.totemic.lock.LockGrant;
+import io.totemic.lock.Office;
 import io.totemic.replicated.Place;
 import io.totemic.roles.core.Duties.Outcome;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,12 +21,9 @@ import java.util.function.Consumer;
 final class ListenerCalls {
 
     /** {@code isTold} is false while the call of {@code onActive} waits for a thread. */
-    private record Active(LockGrant lock, int grant, boolean isTold) {
+    private record Active(Office office, boolean isTold) {}
 
-        boolean isGranted() {
-            return grant != 0 && lock.grant() == grant;
-        }
-    }
+    final WorkloadHosts hosts = new WorkloadHosts();
 
     private final String group;
     private final Roles.Listener listener;
@@ -40,9 +40,13 @@ final class ListenerCalls {
     }
 
     Optional<Place> token(final String work) {
-        return Optional.ofNullable(active.get(work))
-                .filter(role -> role.isTold && role.isGranted() && role.lock.isHeld())
-                .map(role -> role.lock.token());
+        final Active role = active.get(work);
+        return Office.tell(this, role != null && role.isTold ? role.office : null);
+    }
+
+    /** The current thread ends terms itself, and so does not rely on an earlier answer. */
+    void forgetAnswer() {
+        ThreadStays.leave(this);
     }
 
     boolean isEngagedWith(final String work) {
@@ -54,12 +58,19 @@ final class ListenerCalls {
         executor.execute(() -> then.accept(call(work, () -> listener.onStandby(work))));
     }
 
-    void activate(final String work, final LockGrant lock, final Consumer<Outcome> then) {
-        final Active due = new Active(lock, lock.grant(), false);
+    /** {@code onLapsed} runs on any thread if the term ends before it is revoked. */
+    void activate(final String work, final LockGrant lock, final Runnable onLapsed, final Consumer<Outcome> then) {
+        final Office office = new Office("role " + work, lock);
+        final Active due = new Active(office, false);
         active.put(work, due);
+        office.share();
+        final var unused = office.whenOver().thenRun(onLapsed);
         executor.execute(() -> {
-            if (due.isGranted() && active.replace(work, due, new Active(lock, due.grant, true))) {
-                then.accept(call(work, () -> listener.onActive(work, lock.token())));
+            if (!office.isOver() && active.replace(work, due, new Active(office, true))) {
+                final Outcome outcome = ThreadStays.within(
+                        List.of(office), () -> call(work, () -> listener.onActive(work, office.token())));
+                hosts.onActive(work, office);
+                then.accept(outcome);
             } else {
                 revoke(work);
                 then.accept(Outcome.SKIPPED);
@@ -67,16 +78,23 @@ final class ListenerCalls {
         });
     }
 
+    /** Whether the term of this workload has ended although it is not revoked. */
+    boolean hasLapsed(final String work) {
+        final Active role = active.get(work);
+        return role != null && role.office.isOver();
+    }
+
     void revoke(final String work) {
-        active.remove(work);
+        Optional.ofNullable(active.remove(work)).ifPresent(role -> role.office.end());
     }
 
     void release(final String work, final Consumer<Outcome> then) {
-        executor.execute(() -> {
+        final Runnable release = () -> {
             final Outcome outcome = call(work, () -> listener.onReleased(work));
             engaged.remove(work);
             then.accept(outcome);
-        });
+        };
+        final var unused = hosts.onEnded(work).thenRunAsync(release, executor);
     }
 
     private Outcome call(final String work, final Runnable method) {

@@ -71,7 +71,8 @@ final class Participation {
             duties.onQueues(queues);
         } else if (signal instanceof RolesSignal.LockChanged changed && requests.containsKey(changed.workload())) {
             final LockGrant lock = requests.get(changed.workload());
-            duties.onLock(changed.workload(), lock.grant(), lock.isLost());
+            duties.onLock(
+                    changed.workload(), lock.grant(), lock.isLost() || open.listener.hasLapsed(changed.workload()));
         } else if (signal instanceof RolesSignal.Returned returned) {
             duties.onReturned(returned.workload(), returned.outcome());
         } else if (signal instanceof RolesSignal.Heard heard) {
@@ -181,7 +182,9 @@ final class Participation {
         final Consumer<Duties.Outcome> report = outcome -> actor.tell(new RolesSignal.Returned(work, outcome));
         switch (method) {
             case STANDBY -> open.listener.standBy(work, report);
-            case ACTIVE -> open.listener.activate(work, requests.get(work), report);
+            case ACTIVE ->
+                open.listener.activate(
+                        work, requests.get(work), () -> actor.tell(new RolesSignal.LockChanged(work)), report);
             case RELEASED -> open.listener.release(work, report);
         }
     }

@@ -11,6 +11,8 @@ import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockQueues;
 import io.totemic.lock.engine.TableCalls;
+import io.totemic.post.Post;
+import io.totemic.post.Recipients;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.roles.core.Queues;
@@ -36,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -78,13 +81,20 @@ public final class Roles implements AutoCloseable, OpenState {
         /**
          * Start the work, and return.
          *
-         * @param token greater than those of all earlier holders of this lock; may be the same again if nobody has
-         *     held it in between. Several actives of one workload each have a lock of their own.
+         * @param token greater than those of all earlier terms of this lock. Several actives of one workload each have
+         *     a lock of their own.
          */
         default void onActive(final String work, final Place token) {}
 
         /** Stop the work, and drop what was prepared for it. Also called after one of the other methods has thrown. */
         default void onReleased(final String work) {}
+    }
+
+    /** Handles the messages for the active workloads of this node: for each workload one at a time. It may block. */
+    @FunctionalInterface
+    public interface Receiver<M, A> {
+        /** Returns the answer, which a {@code tell} ignores. */
+        A onMessage(String work, M message) throws Exception;
     }
 
     /**
@@ -221,6 +231,7 @@ public final class Roles implements AutoCloseable, OpenState {
      * those that it has, and nodes that still list them take over.
      */
     public void remove(final Collection<String> workloads) {
+        open.listener.forgetAnswer();
         relist(listed -> workloads.forEach(listed::remove));
     }
 
@@ -238,7 +249,8 @@ public final class Roles implements AutoCloseable, OpenState {
     /**
      * The fencing token, if this node is certainly active for the workload at this moment. Sends nothing. It is there
      * when {@code onActive} is called, and gone before {@code onReleased} is. It is also empty while the quorum lease
-     * of the node is not held, as after a pause of the process, of which the listener learns only later.
+     * of the node is not held, as after a pause of the process, which ends the term. A thread that gets a token
+     * has its writes refused once that term is over, until it asks for any workload again.
      *
      * @throws IllegalArgumentException if this node does not list the workload, and its listener is done with it
      */
@@ -247,6 +259,47 @@ public final class Roles implements AutoCloseable, OpenState {
             throw new IllegalArgumentException("this node has not listed the workload " + work + " in " + open.group);
         }
         return open.listener.token(work);
+    }
+
+    /**
+     * Receives the messages for each workload between its {@code onActive} and its {@code onReleased}, and returns what
+     * sends messages to a workload, wherever it is active. Call it on each node. Closing the result closes these roles.
+     *
+     * @throws IllegalStateException if these roles have a receiver already
+     */
+    public <M, A> Recipients<M, A> receive(
+            final Class<M> messages, final Class<A> answers, final Receiver<M, A> receiver) {
+        Objects.requireNonNull(receiver, "receiver");
+        synchronized (open) {
+            if (hosts().isSet()) {
+                throw new IllegalStateException("these roles have a receiver already: share what it has returned");
+            }
+            final String name = RolesType.KIND.nameOf(LockEngine.TABLES.groupOf(open.group));
+            final Post<M, A> post = new Post<>(open.node, Post.TO_ROLES, name, messages, answers, work -> work);
+            post.closeWith(this::closeAsync);
+            final var unused = open.calls.whenStopped().thenRun(post::close);
+            hosts().set(new ReceiverCalls<>(post, receiver, open.node.services().callbacks()));
+            return post;
+        }
+    }
+
+    WorkloadHosts hosts() {
+        return open.listener.hosts;
+    }
+
+    /**
+     * The workload that a key, such as the id of a customer, belongs to. The keys spread evenly. All nodes and releases
+     * choose the same workload if they give the same list in the same order; a longer list moves most keys.
+     */
+    public static String workloadOf(final String key, final List<String> workloads) {
+        if (workloads.isEmpty()) {
+            throw new IllegalArgumentException("there is no workload to choose from");
+        }
+        final CRC32C checksum = new CRC32C();
+        checksum.update(key.getBytes(StandardCharsets.UTF_8));
+        // The low bits of a checksum follow the patterns in keys, and the product mixes them into the high ones.
+        final long mixed = (checksum.getValue() * 0x9E3779B97F4A7C15L) >>> Integer.SIZE;
+        return workloads.get((int) ((mixed * workloads.size()) >>> Integer.SIZE));
     }
 
     /**
@@ -276,6 +329,7 @@ public final class Roles implements AutoCloseable, OpenState {
      * listener timeout; the node goes on draining then.
      */
     public CompletionStage<Done> drain() {
+        open.listener.forgetAnswer();
         return open.calls.<Done>call(
                 0,
                 (cause, explanation) -> {
@@ -293,6 +347,7 @@ public final class Roles implements AutoCloseable, OpenState {
     /** Begins {@link #closeAsync}, and does not wait. */
     @Override
     public void close() {
+        open.listener.forgetAnswer();
         open.calls.refuse(OpenRoles.CLOSED);
         actor.tell(new RolesSignal.End(OpenRoles.CLOSED));
         open.locks.close();

@@ -48,7 +48,6 @@ final class Coordinators {
     }
 
     private Coordinator open(final NodeId node) {
-        return byNode.computeIfAbsent(
-                node, id -> run.within(id, () -> new NodeCoordinator(run.totemic(id), run.systemSettings())));
+        return byNode.computeIfAbsent(node, id -> run.within(id, () -> NodeCoordinator.of(run.totemic(id))));
     }
 }

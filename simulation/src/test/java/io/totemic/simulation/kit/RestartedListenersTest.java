@@ -9,8 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.Group;
 import io.totemic.GroupEvent;
 import io.totemic.TotemicNode;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.LockTable;
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.engine.LockType;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.members.Members;
@@ -261,16 +262,16 @@ final class RestartedListenersTest {
             cluster.start().awaitOneRing();
             final ActorRef<LockTable.Command> table =
                     cluster.spawn(1, "table", node -> LockTable.create(node, "tools"));
-            final ActorRef<SingletonLock.Command> lock =
-                    cluster.spawn(1, "lock", node -> SingletonLock.create(node, "saw", Optional.empty()));
+            final ActorRef<LockTable.Command> lock =
+                    cluster.spawn(1, "lock", node -> LockType.tableOfSingleton(node, "saw", Optional.empty()));
             final Probe<LockTable.Event> ofTable = cluster.probe(LockTable.Event.class);
-            final Probe<SingletonLock.Event> ofLock = cluster.probe(SingletonLock.Event.class);
+            final Probe<LockTable.Event> ofLock = cluster.probe(LockTable.Event.class);
 
             for (int round = 0; round < 2; round++) {
                 table.tell(new LockTable.Release("saw", ofTable.ref()));
                 table.tell(new LockTable.Acquire("saw", LockTable.Mode.EXCLUSIVE, ofTable.ref()));
-                lock.tell(new SingletonLock.Release(ofLock.ref()));
-                lock.tell(new SingletonLock.Acquire(ofLock.ref()));
+                lock.tell(new LockTable.Release(Candidate.KEY, ofLock.ref()));
+                lock.tell(new LockTable.Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, ofLock.ref()));
                 cluster.runFor(Duration.ofSeconds(15));
             }
 

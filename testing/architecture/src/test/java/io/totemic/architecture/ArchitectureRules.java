@@ -74,6 +74,7 @@ final class ArchitectureRules {
             "replicated",
             "map",
             "lock",
+            "post",
             "singleton");
     private static final Set<String> CLOCKS = Set.of("nanoTime", "currentTimeMillis");
     private static final List<String> IMPURE_TYPES = List.of(
@@ -119,6 +120,7 @@ final class ArchitectureRules {
                 "replicated",
                 "map",
                 "lock",
+                "post",
                 "singleton",
                 "messaging",
                 "queue",
@@ -154,8 +156,9 @@ final class ArchitectureRules {
         arrows.put("replicated", with(service, "storage"));
         arrows.put("map", with(service, "replicated"));
         arrows.put("lock", with(service, "replicated", "settings", "config"));
-        arrows.put("singleton", with(service, "replicated", "lock"));
-        arrows.put("roles", with(service, "replicated", "lock"));
+        arrows.put("post", with(service, "replicated", "lock"));
+        arrows.put("singleton", with(service, "replicated", "lock", "post"));
+        arrows.put("roles", with(service, "replicated", "lock", "post"));
         arrows.put("messaging", List.of(API));
         arrows.put("queue", with(service, "replicated", "messaging"));
         arrows.put("topic", with(service, "replicated", "messaging"));

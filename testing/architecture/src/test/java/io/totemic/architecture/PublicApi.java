@@ -52,6 +52,7 @@ final class PublicApi {
             "io.totemic.management",
             "io.totemic.map",
             "io.totemic.members",
+            "io.totemic.post",
             "io.totemic.protocol.group",
             "io.totemic.replicated",
             "io.totemic.roles",

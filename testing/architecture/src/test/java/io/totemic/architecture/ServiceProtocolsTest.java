@@ -28,7 +28,7 @@ final class ServiceProtocolsTest {
     @CsvSource(delimiter = '|', textBlock = """
         map        | ReplicatedMap$Command          | engine.MapActor
         lock       | LockTable$Command              | engine.LockTableActor
-        lock       | engine.SingletonLock$Command   | engine.LockActor
+        post       | PostSignal                     | PostActor Exchange
         singleton  | ClusterSingleton$Command       | SingletonActor
         queue      | engine.QueueSignal             | engine.QueueActor engine.LocalConsumers engine.GuestConsumers
         roles      | RolesSignal                    | RolesActor Participation

@@ -16,6 +16,7 @@ import io.totemic.management.access.ClientTokensTarget;
 import io.totemic.management.server.CallHeadTarget;
 import io.totemic.map.engine.MapTargets;
 import io.totemic.membership.RingIdFileTarget;
+import io.totemic.post.core.PostTarget;
 import io.totemic.protocol.crypto.CipherSuite;
 import io.totemic.queue.engine.QueueTarget;
 import io.totemic.queue.engine.ScheduleTarget;
@@ -76,6 +77,7 @@ public final class FuzzTargets {
         targets.put("map-numbered", MapTargets::numberedCommands);
         targets.put("map-sessions", MapTargets::sessions);
         targets.put("roles", RoleTarget::new);
+        targets.put("post", PostTarget::new);
         targets.put("queue", QueueTarget::new);
         targets.put("schedule", ScheduleTarget::new);
         targets.put("topic-command", TopicTargets::commands);

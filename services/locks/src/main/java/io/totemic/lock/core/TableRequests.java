@@ -99,6 +99,7 @@ public final class TableRequests {
     private boolean isOpening;
     private boolean isSettling;
     private boolean isLeaving;
+    private boolean areGrantsHeldBack;
     private long numbers;
 
     /** The number of the last request that was made before the end of a start. */
@@ -396,6 +397,19 @@ public final class TableRequests {
         }
     }
 
+    /** An earlier holder may still act, although the state does not say so. Present holders go on. */
+    public void holdBackGrants() {
+        areGrantsHeldBack = true;
+    }
+
+    /** Ends {@link #holdBackGrants}. */
+    public void allowGrants(final Effects<TableEffect> out) {
+        if (areGrantsHeldBack) {
+            areGrantsHeldBack = false;
+            compareAll(out);
+        }
+    }
+
     /** The replicas have answered {@link TableEffect.AskSettle}. */
     public void onSettleAnswered() {
         isSettling = false;
@@ -543,7 +557,7 @@ public final class TableRequests {
         request.hasArrived = true;
         // An earlier host may have downgraded it.
         request.isShared |= request.wasHeld && queue.line().isShared();
-        if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared)) {
+        if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared) && !areGrantsHeldBack) {
             hold(number, request, queue, out);
         } else if (!request.isPatient && !state.isStarting()) {
             end(number, busyOrTakeover(request), out);

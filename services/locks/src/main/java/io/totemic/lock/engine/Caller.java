@@ -5,7 +5,7 @@
 package io.totemic.lock.engine;
 
 import io.totemic.NamePrefix;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerm;
 import io.totemic.calls.PendingCalls;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.LockGrant;
@@ -32,8 +32,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /**
  * One request of code that is no actor. The actor of the table writes here what becomes of it, and never waits for that
- * code. Whether the lock is held does not even depend on that actor: a grant counts only on the ring on which the table
- * has confirmed it, and the ring loop itself ends the lease of that ring and the membership of the table.
+ * code. Whether the lock is held does not even depend on that actor: a grant counts only under the lease of the ring on
+ * which the table has confirmed it, and the ring loop itself ends the lease of that ring and the membership of the
+ * table.
  */
 final class Caller implements LockGrant, LockEngine.News {
     /**
@@ -45,6 +46,11 @@ final class Caller implements LockGrant, LockEngine.News {
     record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember, Absences absences, long absence) {
         boolean isInForce() {
             return lease.isHeldOn(ring) && isMember.get() && !absences.hasBegunAfter(absence);
+        }
+
+        /** The same, but also while the table is confirmed on the next ring, until the lease of this one ends. */
+        boolean lasts() {
+            return lease.lastsFrom(ring) && isMember.get() && !absences.hasBegunAfter(absence);
         }
     }
 
@@ -68,7 +74,7 @@ final class Caller implements LockGrant, LockEngine.News {
     private volatile Runnable onChange = () -> {};
     private volatile boolean isLost;
     private volatile Place token;
-    private volatile HeldLocks.Term term;
+    private volatile OpenTerm term;
     private volatile boolean isDowngrading;
     private volatile boolean wasSuspended;
 
@@ -105,7 +111,7 @@ final class Caller implements LockGrant, LockEngine.News {
     @Override
     public boolean isHeld() {
         final Tenure confirmed = tenure;
-        return confirmed != null && !isReleased.get() && !calls.isRefusing() && confirmed.isInForce();
+        return confirmed != null && !isReleased.get() && !calls.isRefusing() && confirmed.lasts();
     }
 
     @Override
@@ -114,7 +120,7 @@ final class Caller implements LockGrant, LockEngine.News {
     }
 
     @Override
-    public HeldLocks.Term term() {
+    public OpenTerm term() {
         return term;
     }
 
@@ -209,13 +215,13 @@ final class Caller implements LockGrant, LockEngine.News {
         hasTableEnded.set(false);
     }
 
-    void onTerm(final HeldLocks.Term ofGrant) {
+    void onTerm(final OpenTerm ofGrant) {
         term = ofGrant;
     }
 
-    /** Whether the lock is granted to a thread that has waited for it. */
-    boolean isHeldByThread() {
-        return call.isBlocking() && term != null;
+    /** Whether the request is that of a thread or an office, which hear of the grant without a callback. */
+    boolean isAwaited() {
+        return call.isBlocking();
     }
 
     void onTableEnded() {

@@ -106,7 +106,7 @@ final class CallerRequests {
     }
 
     void tell(final Notice notice, final Caller caller, final Event event, final Caller.Tenure tenure) {
-        if (notice == Notice.GRANTED && caller.isHeldByThread()) {
+        if (notice == Notice.GRANTED && caller.isAwaited()) {
             lookAtThreadsLater();
         }
         caller.on(event, tenure);
@@ -114,10 +114,11 @@ final class CallerRequests {
 
     /** Warns of threads that have ended with their locks. */
     void lookAtThreads() {
-        claims.callers().stream().filter(Caller::isHeldByThread).forEach(caller -> {
-            caller.term().warnIfThreadHasEnded(caller.key());
-            lookAtThreadsLater();
-        });
+        for (final Caller caller : claims.callers()) {
+            if (caller.term() != null && caller.term().lookAtOwner(caller.key())) {
+                lookAtThreadsLater();
+            }
+        }
     }
 
     private void lookAtThreadsLater() {

@@ -5,7 +5,7 @@
 package io.totemic.lock.engine;
 
 import io.totemic.NamePrefix;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerm;
 import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.core.TableEffect;
@@ -106,7 +106,11 @@ final class Claims {
 
     void onGranted(final long number, final Claim claim, final Place token, final BooleanSupplier isHeld) {
         if (!claim.isOfGuest) {
-            final HeldLocks.Term term = replica.writes.onGranted(number);
+            final OpenTerm term = replica.writes.onGranted(number);
+            // A thread or an office says itself who works in its term.
+            if (claim.caller == null || claim.isOfClient || !claim.caller.isAwaited()) {
+                term.share();
+            }
             Optional.ofNullable(claim.caller).ifPresent(caller -> caller.onTerm(term));
             holders.onGranted(number, claim.owner);
         }

@@ -7,7 +7,6 @@ package io.totemic.lock.engine;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -31,25 +30,5 @@ public record LockQueues(Object state, Integer size, Function<String, Stream<Que
             List<NodeId> waiters,
             List<Optional<GuestView>> clients,
             Optional<String> value,
-            Optional<Long> sinceMs) {
-
-        /** One that only nodes can request. */
-        QueuedLock(
-                final String key,
-                final boolean isShared,
-                final String token,
-                final List<NodeId> holders,
-                final List<NodeId> waiters,
-                final Optional<Long> sinceMs) {
-            this(
-                    key,
-                    isShared,
-                    token,
-                    holders,
-                    waiters,
-                    Collections.nCopies(holders.size() + waiters.size(), Optional.empty()),
-                    Optional.empty(),
-                    sinceMs);
-        }
-    }
+            Optional<Long> sinceMs) {}
 }

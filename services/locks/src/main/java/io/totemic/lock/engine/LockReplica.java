@@ -104,8 +104,8 @@ final class LockReplica<S, C, R> {
         final Function<RingWatch.Signal, M> forWatch = wrap.compose(ForWatch::new);
         final boolean expectsClients = context.getSystem().settings().config().getBoolean(ProxyLock.EXPECTED);
         watch = new RingWatch<>(node, takeoverDelay, expectsClients, timers, forWatch);
-        writes = new GuardedWrites(NodeServices.of(node).resources().heldLocks(), () -> watch.lease()
-                .nowNs());
+        writes = new GuardedWrites(
+                NodeServices.of(node).resources().terms(), () -> watch.lease().nowNs());
         toSelf = signal -> self.tell(wrap.apply(signal));
         later = (signal, delay) -> timers.startSingleTimer(signal, wrap.apply(signal), delay);
         cancelTimer = timers::cancel;

@@ -42,7 +42,6 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.Effects;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine.View;
-import io.totemic.replicated.ReplicationSettings;
 import io.totemic.replicated.engine.Observation;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaRegistry;
@@ -73,6 +72,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     private static final Logger LOCK = NodeLoggers.get("totemic.LOCK");
 
     private final String name;
+    private final boolean isSingle;
 
     private final TimerScheduler<Command> timers;
     private final LockReplica<TableState, Change, Outcome> replica;
@@ -103,37 +103,36 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
     private boolean isOpening;
 
-    static Behavior<Command> create(final TotemicNode node, final String name, final Duration delay) {
+    static Behavior<Command> create(final TotemicNode node, final TableForm form, final Duration delay) {
         return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new LockTableActor(context, timers, node, name, delay))));
+                context -> Behaviors.withTimers(timers -> new LockTableActor(context, timers, node, form, delay))));
     }
 
     private LockTableActor(
             final ActorContext<Command> context,
             final TimerScheduler<Command> timers,
             final TotemicNode node,
-            final String name,
+            final TableForm form,
             final Duration delay) {
         super(context);
-        this.name = name;
+        name = form.name();
+        isSingle = form.isSingle();
         this.timers = timers;
 
         this.node = node;
         shownTokens = new ShownTokens(NodeServices.of(node).resources().fencingTokens());
         requests.onAgreeing();
-        room = new TableRoom(NodeServices.of(node).budget(), LockEngine.TABLES.groupOf(name));
-        readiness = NodeServices.of(node).registry().delay(LockEngine.TABLES.groupOf(name), NOT_IN_FORCE);
+        room = new TableRoom(NodeServices.of(node).budget(), form.group());
+        readiness = NodeServices.of(node).registry().delay(form.group(), NOT_IN_FORCE);
         holders = new Holders(context, node, new Leaving(), Receipt::new);
-        final var codecs = ReplicationSettings.ofInMemory(LockTableMachine.CHANGES, LockTableMachine.STATES);
-        final var type = LockReplica.typeOf(LockEngine.TABLES.groupOf(name), new LockTableMachine(), codecs);
-        replica = new LockReplica<>(context, timers, ForReplica::new, node, type, delay, this::onReplicaNews);
+        replica = new LockReplica<>(context, timers, ForReplica::new, node, form.type(), delay, this::onReplicaNews);
         watch = replica.watch;
 
         final Duration tick = context.getSystem().settings().config().getDuration("pekko.scheduler.tick-duration");
         final NamePrefix fences = LockEngine.namesFencesByKeys(node, name)
                 ? NamePrefix.NONE
                 : node.services().prefix();
-        status = new TableStatus(node, name, room, replica, watch);
+        status = new TableStatus(node, form.group(), room, replica, watch);
         requestTimers = new RequestTimers(timers, tick, watch, requests, effects);
         claims = new Claims(requestTimers, holders, shownTokens, fences, replica, requests, effects);
         ofActors = new ActorRequests(context, claims, status, replica, requests);
@@ -303,10 +302,14 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             case IN_FORCE -> {
                 final View<TableState> view = replica.view();
                 final Effects<TableEffect> compared = new Effects<>();
+                if (isSingle && !watch.isSettled()) {
+                    requests.holdBackGrants();
+                }
                 requests.onState(view.state(), view.place(), view.self(), compared);
                 watch.onClients(view.state().clientLostAt(), startOf(view.state()));
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
+                    requests.allowGrants(compared);
                 }
                 // The end of the takeover delay goes before the requests that it would have refused.
                 compared.drainTo(effects::add);

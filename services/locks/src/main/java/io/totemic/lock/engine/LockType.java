@@ -32,7 +32,21 @@ public final class LockType implements StateType, LockEngine {
     @Override
     public Behavior<LockTable.Command> table(
             final TotemicNode node, final String name, final Optional<Duration> delay) {
-        return LockTableActor.create(node, name, delay.map(RingWatch::checked).orElse(null));
+        return LockTableActor.create(
+                node, TableForm.ofTable(name), delay.map(RingWatch::checked).orElse(null));
+    }
+
+    /** The table of the singleton that the application calls so. Its one lock has the key of an election. */
+    public static Behavior<LockTable.Command> tableOfSingleton(
+            final TotemicNode node, final String given, final Optional<Duration> delay) {
+        final TableForm form = TableForm.ofSingleton(node.services().resolve(SINGLETONS::groupOf, given));
+        return LockTableActor.create(node, form, delay.map(RingWatch::checked).orElse(null));
+    }
+
+    /** Runs a table that nobody else on this node can find. */
+    public static TableCalls spawn(final TotemicNode node, final Behavior<LockTable.Command> table) {
+        return new TableCalls(
+                node.services().spawn(table, "totemic-locks", ReplicaDispatcher.PROPS), () -> {}, NamePrefix.NONE);
     }
 
     @Override

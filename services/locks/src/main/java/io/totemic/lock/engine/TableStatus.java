@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class TableStatus {
 
     private final TotemicNode node;
-    private final String name;
+    private final String group;
     private final TableRoom room;
     private final LockReplica<TableState, Change, Outcome> replica;
     private final RingWatch<?> watch;
@@ -41,12 +41,12 @@ final class TableStatus {
 
     TableStatus(
             final TotemicNode node,
-            final String name,
+            final String group,
             final TableRoom room,
             final LockReplica<TableState, Change, Outcome> replica,
             final RingWatch<?> watch) {
         this.node = node;
-        this.name = name;
+        this.group = group;
         this.room = room;
         this.replica = replica;
         this.watch = watch;
@@ -128,7 +128,7 @@ final class TableStatus {
         return ended.isEmpty()
                 ? NodeServices.of(node)
                         .registry()
-                        .reasonOf(LockEngine.TABLES.groupOf(name))
+                        .reasonOf(group)
                         .or(watch::delayOfLease)
                         .orElse("the ring has not confirmed the request in time")
                 : ended.orElseThrow().explanation();

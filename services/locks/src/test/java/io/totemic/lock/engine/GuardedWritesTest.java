@@ -6,15 +6,15 @@ package io.totemic.lock.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
 import io.totemic.async.LockScope.Standing;
+import io.totemic.async.OpenTerms;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 final class GuardedWritesTest {
-    private final HeldLocks node = new HeldLocks();
+    private final OpenTerms node = new OpenTerms();
     private long nowNs;
     private boolean hasLease = true;
     private final GuardedWrites table = new GuardedWrites(node, () -> nowNs);
@@ -23,7 +23,7 @@ final class GuardedWritesTest {
     @BeforeEach
     void takeAWriteUnderLockOne() {
         table.onConfirmed(() -> hasLease);
-        table.onGranted(1);
+        table.onGranted(1).share();
         write = node.beginWrite().scope();
     }
 
@@ -60,7 +60,7 @@ final class GuardedWritesTest {
 
     @Test
     void shouldGuardLaterWritesByTheLocksThatRemainAfterALoss() {
-        table.onGranted(2);
+        table.onGranted(2).share();
         table.onOver(1, true);
         final LockScope later = node.beginWrite().scope();
 
@@ -86,6 +86,6 @@ final class GuardedWritesTest {
         nowNs += Duration.ofSeconds(6).toNanos();
 
         assertThat(write.standing()).isEqualTo(Standing.LOST);
-        assertThat(node.beginWrite().scope()).isEqualTo(LockScope.NONE);
+        assertThat(node.beginWrite().scope().standing()).isEqualTo(Standing.SAFE);
     }
 }

@@ -263,7 +263,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
             handles.add(attach.handle());
-            attach.handle().onAttached(codec, timeout, services.resources().heldLocks());
+            attach.handle().onAttached(codec, timeout, services.resources().terms());
             attach.handle().pending().callBackOn(Callbacks.of(getContext().getSystem()), answers);
             attach.handle().pending().shareMemory(services.budget().calls());
             attach.handle().proxy.onAttached(moments);
@@ -336,7 +336,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private PendingWrite beginUnless(final Optional<LockScope> ofCaller) {
         return ofCaller.isPresent()
                 ? PendingWrite.UNGUARDED
-                : services.resources().heldLocks().beginWrite();
+                : services.resources().terms().beginWrite();
     }
 
     /** Returns what ends the patience of the call, as do the methods up to {@link #read}. */

@@ -4,7 +4,7 @@
  */
 package io.totemic.map.engine;
 
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
@@ -69,7 +69,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     private volatile boolean isBoundToActor;
 
     /** Empty while only the actor knows the node. */
-    private volatile Optional<HeldLocks> locks;
+    private volatile Optional<OpenTerms> locks;
 
     /** The same map as the clients of this node use it. */
     final ProxyMap proxy = new ProxyMap(this);
@@ -84,7 +84,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
 
     MapCalls(
             final ActorRef<ReplicatedMap.Command<K, V>> actor,
-            final Optional<HeldLocks> locks,
+            final Optional<OpenTerms> locks,
             final EntryCodec<K, V> codec,
             final Duration timeout,
             final Closer closer) {
@@ -98,7 +98,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     /** A handle that closes its actor when it is closed itself, and then runs {@code onClose}. */
     static <K, V> MapCalls<K, V> owning(
             final ActorRef<ReplicatedMap.Command<K, V>> actor,
-            final Optional<HeldLocks> locks,
+            final Optional<OpenTerms> locks,
             final EntryCodec<K, V> codec,
             final Duration timeout,
             final Runnable onClose) {
@@ -144,14 +144,14 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
         actor.tell(signal);
     }
 
-    void onAttached(final EntryCodec<K, V> ofActor, final Duration ofMap, final HeldLocks ofNode) {
+    void onAttached(final EntryCodec<K, V> ofActor, final Duration ofMap, final OpenTerms ofNode) {
         locks = Optional.of(ofNode);
         codec = ofActor;
         timeout = ofMap;
     }
 
     @Override
-    public Optional<HeldLocks> heldLocks() {
+    public Optional<OpenTerms> terms() {
         return locks;
     }
 

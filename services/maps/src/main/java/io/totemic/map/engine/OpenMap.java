@@ -5,7 +5,7 @@
 package io.totemic.map.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.calls.ReplicaDispatcher;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapEngine;
@@ -48,7 +48,7 @@ final class OpenMap implements OpenState {
         this.settings = settings;
         actor = spawned;
         types = kept.isPresent() ? null : settings.codec();
-        final Optional<HeldLocks> locks = Optional.of(services.resources().heldLocks());
+        final Optional<OpenTerms> locks = Optional.of(services.resources().terms());
         calls = MapCalls.owning(spawned, locks, settings.codec(), settings.timeout(), () -> {
             services.registry().onClosing(spawned.path());
             unexpect.run();
@@ -74,11 +74,7 @@ final class OpenMap implements OpenState {
             typed.tell(new MapSignal.Typed<>(codec));
         }
         final MapCalls<K, V> handle = new MapCalls<>(
-                typed,
-                calls.heldLocks(),
-                codec,
-                settings.timeout(),
-                (closed, isFirst) -> release(use, closed, isFirst));
+                typed, calls.terms(), codec, settings.timeout(), (closed, isFirst) -> release(use, closed, isFirst));
         handles.add(handle);
         handle.whenStopped().thenRun(() -> handles.remove(handle));
         typed.tell(new MapSignal.Attach<>(handle));

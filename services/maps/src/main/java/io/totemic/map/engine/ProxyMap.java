@@ -4,7 +4,7 @@
  */
 package io.totemic.map.engine;
 
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
@@ -87,7 +87,7 @@ final class ProxyMap {
             final EncodedWrites writes, final Optional<GuestCall> guest, final Reply<?> interest) {
         // The locks of a session that ends with this node are locks of the node.
         final Optional<PendingWrite> write =
-                calls.heldLocks().filter(locks -> guest.isEmpty()).map(HeldLocks::beginWrite);
+                calls.terms().filter(locks -> guest.isEmpty()).map(OpenTerms::beginWrite);
         final Reply<MapResult> reply = calls.pending()
                 .callBlockingWithoutLimit(
                         PendingCalls.notDone(Reason.UNKNOWN),

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -110,6 +111,11 @@ final class LocalConsumers {
         }
 
         @Override
+        public boolean areClaimsCertain() {
+            return isCurrent.getAsBoolean();
+        }
+
+        @Override
         public CompletionStage<Boolean> extend(final JobClaim claim, final int seconds) {
             return replica.execute(Draft.of(new QueueCommand.Extend(claim, seconds)))
                     .thenApply(QueueResult::isAccepted);
@@ -126,6 +132,7 @@ final class LocalConsumers {
     private final Map<JobClaim, Local> settlers = new HashMap<>();
     private final List<QueueCommand.Settlement> unsent = new ArrayList<>();
     private QueueState seen = QueueState.EMPTY;
+    private volatile BooleanSupplier isCurrent = () -> true;
 
     LocalConsumers(
             final Consumer<QueueSignal> self,
@@ -250,6 +257,11 @@ final class LocalConsumers {
             verdict.complete(isAccepted);
         }
         local.wish.receiver().onSettled(settlement.claim());
+    }
+
+    /** All losses in the last state are reported, and no other node takes a claim while this condition holds. */
+    void onConfirmed(final BooleanSupplier condition) {
+        isCurrent = condition;
     }
 
     /** No claim will be confirmed any more. */

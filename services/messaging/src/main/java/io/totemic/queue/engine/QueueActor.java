@@ -7,6 +7,8 @@ package io.totemic.queue.engine;
 import io.totemic.TotemicNode;
 import io.totemic.calls.NodeUsers;
 import io.totemic.calls.WholeSteps;
+import io.totemic.protocol.QuorumLease;
+import io.totemic.protocol.RingId;
 import io.totemic.protocol.VerdictChanged;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.core.Phase;
@@ -25,6 +27,7 @@ import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -56,6 +59,10 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
     private final GuestConsumers guests;
     private final Timekeeper timekeeper;
     private final QueueLog log;
+
+    /** Complete by the time that the replica serves. */
+    private final CompletableFuture<QuorumLease> lease;
+
     private final InstantSource clock;
     private final NodeUsers.User user;
     private final Runnable hideTokens;
@@ -92,6 +99,7 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
         guests = new GuestConsumers(self, replica, suspensions, this::send);
         timekeeper = new Timekeeper(node, clock, suspensions, this::send);
         this.clock = clock;
+        lease = node.quorum().lease().toCompletableFuture();
         log = new QueueLog(name, longRuns);
         timers.startTimerWithFixedDelay(new QueueSignal.LookDue(), QueueLog.PERIOD);
         user = NodeServices.of(node).users().add(() -> self.tell(new QueueSignal.Leaving()), () -> {});
@@ -189,6 +197,10 @@ final class QueueActor extends AbstractBehavior<QueueSignal> {
             timekeeper
                     .onState(now.view().state())
                     .ifPresent(delay -> timers.startSingleTimer(new QueueSignal.ClockDue(), delay));
+        }
+        if (isServing) {
+            final RingId ring = now.view().ring();
+            consumers.onConfirmed(() -> lease.join().isLatest(ring));
         }
         consumers.forgetClosed();
         guests.review();

@@ -5,8 +5,8 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.UnsendableMessageException;
-import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Effects;
@@ -43,7 +43,7 @@ final class Admission<S, C, R> {
     private final Clients<S, R> clients;
     private final ReplicaEffect.Handler handler;
     private final Effects<ReplicaEffect> effects = new Effects<>();
-    private final HeldLocks locks;
+    private final OpenTerms locks;
     private final DiskPromise disks;
 
     /** The scopes of the commands that actors have sent straight to the replica, and that have no answer yet. */
@@ -57,7 +57,7 @@ final class Admission<S, C, R> {
             final Replica core,
             final Clients<S, R> clients,
             final ReplicaEffect.Handler handler,
-            final HeldLocks locks,
+            final OpenTerms locks,
             final DiskPromise disks) {
         this.disks = disks;
         this.locks = locks;

@@ -5,7 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.async.HeldLocks;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.calls.CallbackBatches;
 import io.totemic.calls.Callbacks;
@@ -56,7 +56,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     private final ReplicaClient<S, C, R> client;
     private final Audience<S, C, R> audience;
     private final List<Attach<S, C, R>> handles = new ArrayList<>();
-    private final HeldLocks locks;
+    private final OpenTerms locks;
     private final CallbackBatches answers;
     private View<S> view;
     private Optional<Observation<S>> observed = Optional.empty();
@@ -74,7 +74,7 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
             final ReplicatedType<S, C, R> type,
             final Optional<Keeping.Note> kept) {
         super(context);
-        locks = NodeServices.of(node).resources().heldLocks();
+        locks = NodeServices.of(node).resources().terms();
         audience = new Audience<>(context);
         answers = CallbackBatches.of(context.getSystem());
         view = new View<>(type.machine().initialState(), Place.NONE, Role.SUSPENDED, null, null);

@@ -205,13 +205,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(
-                self,
-                settings,
-                core,
-                clients,
-                this,
-                services.resources().heldLocks(),
-                new DiskPromise(core, resources));
+                self, settings, core, clients, this, services.resources().terms(), new DiskPromise(core, resources));
         exports = new Exports<>(self, group.name(), core, admission, local, machine, memory);
         reads = new LeasedReads<>(self, timers, group, lease, core, admission);
         // Only primary rings respect the leases of others.

@@ -6,8 +6,8 @@ package io.totemic.replicated.engine;
 
 import io.totemic.TotemicNode;
 import io.totemic.async.Deadline;
-import io.totemic.async.HeldLocks;
 import io.totemic.async.LockScope;
+import io.totemic.async.OpenTerms;
 import io.totemic.async.PendingWrite;
 import io.totemic.async.Reply;
 import io.totemic.calls.PendingCalls;
@@ -43,7 +43,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     private final ActorRef<Command<S, C, R>> actor;
     private final PendingCalls calls = new PendingCalls();
     private final Runnable onClose;
-    private final HeldLocks locks;
+    private final OpenTerms locks;
     private final boolean hasGuests;
     private final Duration timeout;
     private final Supplier<Optional<String>> obstacle;
@@ -57,7 +57,7 @@ public final class ReplicatedService<S, C, R> implements OpenState {
     public ReplicatedService(final TotemicNode node, final ReplicatedType<S, C, R> type, final Runnable onChange) {
         final NodeServices services = NodeServices.of(node);
         hasGuests = type.machine() instanceof HostingMachine<S, C, R>;
-        locks = services.resources().heldLocks();
+        locks = services.resources().terms();
         timeout = type.timeout();
         final Runnable unexpect = services.registry().expect(type.group());
         final Optional<Keeping.Note> kept = services.registry().keeping().noteOf(type.group());

@@ -203,7 +203,7 @@ public final class Duties {
                 || !duty.isListed
                 || backOff.refuses(duty.workload)
                 || lanes.isOverdue(duty)
-                || (lanes.isClogged() && (duty.told != Told.ACTIVE || duty.mustStop()));
+                || (lanes.isClogged() && (duty.told != Told.ACTIVE || duty.isEnding));
     }
 
     private void reviewAll() {
@@ -212,7 +212,9 @@ public final class Duties {
 
     private void review(final Duty duty) {
         final Optional<Seat> wanted = isDraining || refuses(duty) ? Optional.empty() : duty.seatOf(self);
+        // A term that has ended gives its lock back, so the next one has a greater token.
         duty.isEnding |= refuses(duty)
+                || (duty.told == Told.ACTIVE && (duty.isLost || duty.grant != duty.toldGrant))
                 || (duty.requested.filter(seat -> isRelieved(duty, seat)).isPresent() && canStopNow(duty));
         if (duty.told != Told.ACTIVE && duty.requested.isPresent() && isInTheWay(duty, duty.requested.get(), wanted)) {
             out.add(new DutyEffect.Release(duty.workload));
@@ -222,7 +224,7 @@ public final class Duties {
         }
         final boolean isNeeded = duty.requested.isPresent() || wanted.isPresent();
         duty.isEnding = duty.told != Told.NOTHING && (duty.isEnding || !isNeeded);
-        if (duty.told == Told.ACTIVE && duty.mustStop()) {
+        if (duty.told == Told.ACTIVE && duty.isEnding) {
             out.add(new DutyEffect.Revoke(duty.workload));
             hasNewCondition |= lanes.isClogged();
         }
@@ -279,7 +281,7 @@ public final class Duties {
     private void step(final Duty duty, final Optional<Seat> wanted) {
         final boolean isFirst = wanted.filter(seat -> duty.orderOf(seat).line().indexOf(self) == 0)
                 .isPresent();
-        if (duty.mustStop()) {
+        if (duty.isEnding) {
             call(duty, duty.told == Told.ACTIVE ? Lane.STOP : Lane.BACKGROUND, Method.RELEASED, duty.told);
         } else if (duty.told == Told.NOTHING) {
             call(duty, isFirst ? Lane.SUCCESSION : Lane.BACKGROUND, Method.STANDBY, Told.STANDBY);

@@ -53,8 +53,4 @@ final class Duty {
                 .filter(seat -> orderOf(seat).line().contains(node))
                 .findFirst();
     }
-
-    boolean mustStop() {
-        return isEnding || (told == Told.ACTIVE && grant != toldGrant);
-    }
 }

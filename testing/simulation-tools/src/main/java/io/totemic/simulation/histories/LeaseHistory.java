@@ -5,7 +5,9 @@
 package io.totemic.simulation.histories;
 
 import io.totemic.TotemicNode;
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.Candidate;
+import io.totemic.lock.LockTable;
+import io.totemic.lock.engine.LockType;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.ClusterSettings;
@@ -202,19 +204,19 @@ final class LeaseHistory implements History {
         cluster.host(node.value()).edit(new ClusterSettings(cluster.all().size(), keys, false).cluster());
     }
 
-    private Behavior<SingletonLock.Event> holder(final TotemicNode node) {
+    private Behavior<LockTable.Event> holder(final TotemicNode node) {
         return Behaviors.setup(context -> {
-            final ActorRef<SingletonLock.Command> lock =
-                    context.spawn(SingletonLock.create(node, "it", Optional.empty()), "lock");
-            lock.tell(new SingletonLock.Acquire(context.getSelf()));
+            final ActorRef<LockTable.Command> lock =
+                    context.spawn(LockType.tableOfSingleton(node, "it", Optional.empty()), "lock");
+            lock.tell(new LockTable.Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, context.getSelf()));
             return Behaviors.receiveMessage(event -> {
-                if (event instanceof SingletonLock.Granted) {
+                if (event instanceof LockTable.Granted) {
                     onGranted(node.self());
-                } else if (holders.remove(node.self())) {
+                } else if (!(event instanceof LockTable.Wanted) && holders.remove(node.self())) {
                     actingUntil.put(node.self(), cluster.now().plus(STOPPING));
                 }
-                if (event instanceof SingletonLock.Lost) {
-                    lock.tell(new SingletonLock.Acquire(context.getSelf()));
+                if (event instanceof LockTable.Lost) {
+                    lock.tell(new LockTable.Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, context.getSelf()));
                 }
                 return Behaviors.same();
             });

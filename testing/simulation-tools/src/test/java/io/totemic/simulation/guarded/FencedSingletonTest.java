@@ -38,16 +38,18 @@ final class FencedSingletonTest {
 
     private record Instance(int node, Place token) {}
 
-    /** Runs until the first instance has started. The list grows with each later one. */
+    /** Only node 1 is a candidate. Runs until its first instance has started; the list grows with each later one. */
     private static List<Instance> startSingleton(final SimulatedCluster cluster) {
         final List<Instance> instances = new ArrayList<>();
-        cluster.spawnOnEach(
-                "boss",
-                node -> ClusterSingleton.<String>create(node, "boss", token -> {
-                    instances.add(new Instance(node.self().value(), token));
-                    return Behaviors.ignore();
-                }));
-        cluster.start().runUntil(() -> !instances.isEmpty(), LONG);
+        cluster.start()
+                .spawn(
+                        1,
+                        "boss",
+                        node -> ClusterSingleton.<String>create(node, "boss", token -> {
+                            instances.add(new Instance(node.self().value(), token));
+                            return Behaviors.ignore();
+                        }));
+        cluster.runUntil(() -> !instances.isEmpty(), LONG);
         return instances;
     }
 

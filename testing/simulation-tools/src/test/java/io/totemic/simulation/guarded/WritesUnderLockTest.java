@@ -8,10 +8,11 @@ import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.client.TotemicClient;
+import io.totemic.lock.Candidate;
 import io.totemic.lock.Election;
 import io.totemic.lock.LockTable;
 import io.totemic.lock.Locks;
-import io.totemic.lock.engine.SingletonLock;
+import io.totemic.lock.engine.LockType;
 import io.totemic.map.MapSettings;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.ReplicatedMap;
@@ -174,11 +175,11 @@ final class WritesUnderLockTest {
     @Test
     void shouldGuardTheWritesOfAnActorThatHoldsASingleLock() {
         onThreeNodes(() -> {
-            final PerNode<SingletonLock.Command> single =
-                    cluster.spawnOnEach("single", node -> SingletonLock.create(node, "single", Optional.empty()));
-            final Probe<SingletonLock.Event> owner = cluster.probe(SingletonLock.Event.class);
-            single.on(3).tell(new SingletonLock.Acquire(owner.ref()));
-            assertThat(owner.await(1, LONG)).last().isInstanceOf(SingletonLock.Granted.class);
+            final PerNode<LockTable.Command> single =
+                    cluster.spawnOnEach("single", node -> LockType.tableOfSingleton(node, "single", Optional.empty()));
+            final Probe<LockTable.Event> owner = cluster.probe(LockTable.Event.class);
+            single.on(3).tell(new LockTable.Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
+            assertThat(owner.await(1, LONG)).last().isInstanceOf(LockTable.Granted.class);
             cutOffNodeThree();
             final CompletionStage<?> late = maps.on(3).put("shoes", "late");
 

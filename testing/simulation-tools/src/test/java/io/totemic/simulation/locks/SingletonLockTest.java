@@ -7,17 +7,18 @@ package io.totemic.simulation.locks;
 import static io.totemic.simulation.kit.SimulatedCluster.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.lock.engine.SingletonLock;
-import io.totemic.lock.engine.SingletonLock.Acquire;
-import io.totemic.lock.engine.SingletonLock.Command;
-import io.totemic.lock.engine.SingletonLock.Event;
-import io.totemic.lock.engine.SingletonLock.Granted;
-import io.totemic.lock.engine.SingletonLock.Lost;
-import io.totemic.lock.engine.SingletonLock.Release;
-import io.totemic.lock.engine.SingletonLock.Released;
-import io.totemic.lock.engine.SingletonLock.State;
-import io.totemic.lock.engine.SingletonLock.Subscribe;
-import io.totemic.lock.engine.SingletonLock.Suspended;
+import io.totemic.lock.Candidate;
+import io.totemic.lock.LockTable;
+import io.totemic.lock.LockTable.Acquire;
+import io.totemic.lock.LockTable.Command;
+import io.totemic.lock.LockTable.Event;
+import io.totemic.lock.LockTable.Granted;
+import io.totemic.lock.LockTable.Lost;
+import io.totemic.lock.LockTable.Release;
+import io.totemic.lock.LockTable.Released;
+import io.totemic.lock.LockTable.State;
+import io.totemic.lock.LockTable.Suspended;
+import io.totemic.lock.engine.LockType;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
@@ -26,6 +27,7 @@ import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.Probe;
 import io.totemic.simulation.kit.SimulatedCluster;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -44,16 +46,16 @@ final class SingletonLockTest {
         final Probe<Event> first = cluster.probe(Event.class);
         final Probe<Event> second = cluster.probe(Event.class);
 
-        locks.tell(1, new Acquire(first.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, first.ref()));
         first.await(1, A_WHILE);
-        locks.tell(2, new Acquire(second.ref()));
+        locks.tell(2, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, second.ref()));
         cluster.runFor(SOON);
         assertThat(second.received()).isEmpty();
 
-        locks.tell(1, new Release(first.ref()));
+        locks.tell(1, new Release(Candidate.KEY, first.ref()));
         second.await(1, SOON);
-        first.await(2, SOON);
-        assertThat(first.last()).isEqualTo(new Released());
+        first.await(3, SOON);
+        assertThat(first.last()).isEqualTo(new Released(Candidate.KEY));
         assertThat(token(second)).isGreaterThan(token(first.received().get(0)));
     }
 
@@ -62,18 +64,18 @@ final class SingletonLockTest {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> first = cluster.probe(Event.class);
         final Probe<Event> second = cluster.probe(Event.class);
-        locks.tell(1, new Acquire(first.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, first.ref()));
         first.await(1, A_WHILE);
-        locks.tell(2, new Acquire(second.ref()));
+        locks.tell(2, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, second.ref()));
         cluster.runFor(SOON).partition(nodes(1), nodes(2, 3));
 
-        first.await(2, A_WHILE);
-        assertThat(first.last()).isEqualTo(new Suspended());
+        first.await(3, A_WHILE);
+        assertThat(first.last()).isEqualTo(new Suspended(Candidate.KEY));
         assertThat(second.received()).isEmpty();
         second.await(1, A_WHILE);
 
         cluster.settle();
-        assertThat(first.last()).isEqualTo(new Lost());
+        assertThat(first.last()).isEqualTo(new Lost(Candidate.KEY));
         assertThat(second.received()).as("goes on when the other one is back").hasSize(1);
     }
 
@@ -83,9 +85,9 @@ final class SingletonLockTest {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> first = cluster.probe(Event.class);
         final Probe<Event> second = cluster.probe(Event.class);
-        locks.tell(1, new Acquire(first.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, first.ref()));
         first.await(1, A_WHILE);
-        locks.tell(2, new Acquire(second.ref()));
+        locks.tell(2, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, second.ref()));
         cluster.runFor(A_WHILE);
 
         cluster.kill(1);
@@ -99,9 +101,9 @@ final class SingletonLockTest {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> first = cluster.probe(Event.class);
         final Probe<Event> second = cluster.probe(Event.class);
-        locks.tell(1, new Acquire(first.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, first.ref()));
         first.await(1, A_WHILE);
-        locks.tell(2, new Acquire(second.ref()));
+        locks.tell(2, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, second.ref()));
         cluster.runFor(A_WHILE);
 
         cluster.crash(1).runFor(Duration.ofMillis(1_300)).expectMembers(cluster.up(), 2, 3);
@@ -114,7 +116,7 @@ final class SingletonLockTest {
     void shouldKeepItsHolderWhenOthersAreLost(final SimulatedCluster cluster) {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> owner = cluster.probe(Event.class);
-        locks.tell(1, new Acquire(owner.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
         owner.await(1, A_WHILE);
 
         cluster.crash(3).awaitOneRing().runFor(A_WHILE);
@@ -127,7 +129,7 @@ final class SingletonLockTest {
     void shouldNotInterruptItsHolderWhenOthersComeAndGo(final SimulatedCluster cluster) {
         final PerNode<Command> locks = locks(cluster);
         final Probe<Event> owner = cluster.probe(Event.class);
-        locks.tell(1, new Acquire(owner.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
         owner.await(1, A_WHILE);
 
         cluster.leave(3);
@@ -145,9 +147,9 @@ final class SingletonLockTest {
         cluster.start().awaitOneRing();
         final Probe<Event> owner = cluster.probe(Event.class);
         final ActorRef<Command> lock =
-                cluster.spawn(2, "lock", node -> SingletonLock.create(node, "some", Optional.empty()));
+                cluster.spawn(2, "lock", node -> LockType.tableOfSingleton(node, "some", Optional.empty()));
 
-        lock.tell(new Acquire(owner.ref()));
+        lock.tell(new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
 
         owner.await(1, A_WHILE);
         assertThat(owner.last()).isInstanceOf(Granted.class);
@@ -156,12 +158,12 @@ final class SingletonLockTest {
     @SimulatedTest(nodes = 3)
     void shouldBeGrantedAtAColdStartWithoutEveryNode(final SimulatedCluster cluster) {
         final PerNode<Command> locks =
-                cluster.spawnOnEach("lock", node -> SingletonLock.create(node, "lock", Optional.empty()));
+                cluster.spawnOnEach("lock", node -> LockType.tableOfSingleton(node, "lock", Optional.empty()));
         cluster.start().awaitOneRing().runFor(A_WHILE).crash(1, 2, 3);
         cluster.start(1, 2).awaitOneRing();
         final Probe<Event> owner = cluster.probe(Event.class);
 
-        locks.tell(1, new Acquire(owner.ref()));
+        locks.tell(1, new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
 
         owner.await(1, A_WHILE);
         assertThat(owner.last()).isInstanceOf(Granted.class);
@@ -178,17 +180,17 @@ final class SingletonLockTest {
                     "lock",
                     each -> Behaviors.setup(context -> {
                         final ActorRef<Command> inner =
-                                context.spawn(SingletonLock.create(each, "lock", Optional.empty()), "lock");
+                                context.spawn(LockType.tableOfSingleton(each, "lock", Optional.empty()), "lock");
                         return Behaviors.receiveMessage(command -> {
                             inner.tell(command);
                             return command instanceof Release ? Behaviors.stopped() : Behaviors.same();
                         });
                     }));
-            lock.tell(new Acquire(owner.ref()));
+            lock.tell(new Acquire(Candidate.KEY, LockTable.Mode.EXCLUSIVE, owner.ref()));
             owner.await(1, A_WHILE);
             assertThat(token(owner)).isGreaterThan(before);
             before = token(owner);
-            lock.tell(new Release(owner.ref()));
+            lock.tell(new Release(Candidate.KEY, owner.ref()));
             cluster.runFor(SOON);
         }
     }
@@ -197,18 +199,29 @@ final class SingletonLockTest {
     void shouldTellWhoHasIt(final SimulatedCluster cluster) {
         final PerNode<Command> locks = locks(cluster);
         final Probe<State> state = cluster.probe(State.class);
-        locks.tell(3, new Subscribe(state.ref()));
-        locks.tell(1, new Acquire(cluster.probe(Event.class).ref()));
+        locks.tell(
+                1,
+                new Acquire(
+                        Candidate.KEY,
+                        LockTable.Mode.EXCLUSIVE,
+                        cluster.probe(Event.class).ref()));
         cluster.runFor(SOON);
-        locks.tell(2, new Acquire(cluster.probe(Event.class).ref()));
+        locks.tell(
+                2,
+                new Acquire(
+                        Candidate.KEY,
+                        LockTable.Mode.EXCLUSIVE,
+                        cluster.probe(Event.class).ref()));
         cluster.runFor(SOON);
 
-        assertThat(state.last()).isEqualTo(new State(Role.SERVING, NodeId.of(1), 1));
+        locks.tell(3, new LockTable.GetState(Candidate.KEY, state.ref()));
+
+        assertThat(state.await(1, SOON)).containsExactly(new State(Role.SERVING, List.of(NodeId.of(1)), 1));
     }
 
     private static PerNode<Command> locks(final SimulatedCluster cluster) {
         final PerNode<Command> locks =
-                cluster.spawnOnEach("lock", node -> SingletonLock.create(node, "it", Optional.empty()));
+                cluster.spawnOnEach("lock", node -> LockType.tableOfSingleton(node, "it", Optional.empty()));
         cluster.start().awaitOneRing().runFor(SOON);
         return locks;
     }
