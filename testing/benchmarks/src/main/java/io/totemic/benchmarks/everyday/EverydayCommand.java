@@ -41,8 +41,8 @@ public final class EverydayCommand extends Scenario {
             description = "Of ${COMPLETION-CANDIDATES}; by default all. The first is compared with the others.")
     private List<Product> products = List.of(Product.values());
 
-    @Option(names = "--rows", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default all.")
-    private List<Work> rows = List.of(Work.values());
+    @Option(names = "--rows", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default all before PERMIT.")
+    private List<Work> rows = Stream.of(Work.values()).filter(Work::isEveryday).toList();
 
     @Option(names = "--hosts", split = ",", description = "Of ${COMPLETION-CANDIDATES}; by default both.")
     private List<Host> hosts = List.of(Host.values());

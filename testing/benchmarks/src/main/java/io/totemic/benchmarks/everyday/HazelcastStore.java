@@ -7,15 +7,22 @@ package io.totemic.benchmarks.everyday;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.IExecutorService;
 import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.cp.IAtomicLong;
+import com.hazelcast.cp.ISemaphore;
+import java.io.Serializable;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 
 /** A member of Hazelcast's free CP Subsystem, which neither stores nor encrypts. Each entry is an atomic long. */
 final class HazelcastStore implements Store {
     private final CPSubsystem subsystem;
+    private final IExecutorService executor;
+    private final Map<String, ISemaphore> semaphores = new ConcurrentHashMap<>();
     private final Map<String, IAtomicLong> entries = new ConcurrentHashMap<>();
     private final Map<String, Lock> locks = new ConcurrentHashMap<>();
 
@@ -29,7 +36,9 @@ final class HazelcastStore implements Store {
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         join.getTcpIpConfig().setEnabled(true).setMembers(site.addresses());
-        subsystem = Hazelcast.newHazelcastInstance(config).getCPSubsystem();
+        final HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
+        subsystem = instance.getCPSubsystem();
+        executor = instance.getExecutorService("echoes");
     }
 
     private IAtomicLong entry(final int map, final String key) {
@@ -60,5 +69,28 @@ final class HazelcastStore implements Store {
     @Override
     public void increment(final String key) {
         entry(0, key).incrementAndGet();
+    }
+
+    @Override
+    public void takeAndReturnPermit() throws InterruptedException {
+        final ISemaphore semaphore = semaphores.computeIfAbsent("exports", name -> {
+            final ISemaphore opened = subsystem.getSemaphore(name);
+            opened.init(PERMITS);
+            return opened;
+        });
+        semaphore.acquire();
+        semaphore.release();
+    }
+
+    private record Echo(long number) implements Callable<Long>, Serializable {
+        @Override
+        public Long call() {
+            return number;
+        }
+    }
+
+    @Override
+    public long ask(final String key, final long number) throws Exception {
+        return executor.submitToKeyOwner(new Echo(number), key).get();
     }
 }

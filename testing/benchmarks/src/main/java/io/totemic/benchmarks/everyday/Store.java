@@ -13,6 +13,8 @@ import java.util.List;
 interface Store {
     int MAPS = 48;
 
+    int PERMITS = 4;
+
     /** What a thread does under a lock. */
     @FunctionalInterface
     interface Guarded {
@@ -39,4 +41,9 @@ interface Store {
 
     /** Adds one to an entry of the first map. */
     void increment(String key) throws Exception;
+
+    void takeAndReturnPermit() throws Exception;
+
+    /** Sends the number to the node that is in charge of the key, and waits until that has sent it back. */
+    long ask(String key, long number) throws Exception;
 }

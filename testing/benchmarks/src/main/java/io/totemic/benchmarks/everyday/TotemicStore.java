@@ -7,11 +7,15 @@ package io.totemic.benchmarks.everyday;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.post.Recipients;
+import io.totemic.roles.Entities;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** An embedded node with the settings of the builder, which encrypts. */
 final class TotemicStore implements Store {
@@ -60,5 +64,42 @@ final class TotemicStore implements Store {
     @Override
     public void increment(final String key) {
         maps.get(0).merge(key, 1L, Long::sum);
+    }
+
+    @Override
+    public void takeAndReturnPermit() throws InterruptedException {
+        node.semaphore("exports", PERMITS)
+                .acquire()
+                .release()
+                .toCompletableFuture()
+                .join();
+    }
+
+    @Override
+    public long ask(final String key, final long number) {
+        return Echoes.of(node).ask(key, number).toCompletableFuture().join();
+    }
+
+    /** A class of its own, so that the store still loads beside a release without entities. */
+    private static final class Echoes {
+        private record Request(Long number, ActorRef<Long> replyTo) {}
+
+        private static Recipients<Long, Long> started;
+
+        static synchronized Recipients<Long, Long> of(final EmbeddedNode node) {
+            if (started == null) {
+                started = Entities.start(
+                        node.totemic(),
+                        "echoes",
+                        Long.class,
+                        Long.class,
+                        Request::new,
+                        (key, token) -> Behaviors.receiveMessage(request -> {
+                            request.replyTo.tell(request.number);
+                            return Behaviors.same();
+                        }));
+            }
+            return started;
+        }
     }
 }

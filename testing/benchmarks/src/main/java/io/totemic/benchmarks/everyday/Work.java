@@ -17,7 +17,11 @@ enum Work {
     PUT("`put`, one thread", 1),
     PUTS("`put`, 48 threads, one map", 48),
     PUTS_8("the same over 8 maps", 48),
-    PUTS_48("the same over 48 maps", 48);
+    PUTS_48("the same over 48 maps", 48),
+    PERMIT("a free permit, one thread", 1),
+    PERMITS("4 permits, 48 threads", 48),
+    ASK("`ask` by a key, one thread", 1),
+    ASKS("`ask` by a key, 48 threads", 48);
 
     /** The key that {@link #GUARDED} counts on. */
     static final String SOLD = "sold";
@@ -49,7 +53,12 @@ enum Work {
     }
 
     boolean usesMaps() {
-        return this != LOCK && this != LOCKS;
+        return this != LOCK && this != LOCKS && isEveryday();
+    }
+
+    /** Whether it runs by default, which needs all peers and the last release to have it. */
+    boolean isEveryday() {
+        return compareTo(PERMIT) < 0;
     }
 
     /** The key to which each call adds one. */
@@ -66,6 +75,8 @@ enum Work {
             case PUT, PUTS -> store.put(0, "k" + thread, number);
             case PUTS_8 -> store.put(thread % 8, "k" + thread % 8, number);
             case PUTS_48 -> store.put(thread, "k" + thread, number);
+            case PERMIT, PERMITS -> store.takeAndReturnPermit();
+            case ASK, ASKS -> store.ask("account " + (thread + number) % 1_000, number);
         }
     }
 }

@@ -12,6 +12,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.server.embedded.ZooKeeperServerEmbedded;
@@ -87,5 +88,15 @@ final class ZooKeeperStore implements Store {
         while (!isDone) {
             isDone = counter.increment().succeeded();
         }
+    }
+
+    @Override
+    public void takeAndReturnPermit() throws Exception {
+        new InterProcessSemaphoreV2(client, "/exports", PERMITS).acquire().close();
+    }
+
+    @Override
+    public long ask(final String key, final long number) {
+        throw new UnsupportedOperationException("ZooKeeper has no messages: leave it out of --systems");
     }
 }
