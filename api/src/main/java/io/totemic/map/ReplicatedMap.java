@@ -22,7 +22,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
 /**
- * A map that all nodes of a cluster share. Open it under the same name on each node:
+ * A map that all nodes of a cluster share. Open it under the same name on each node that uses it:
  *
  * <pre>
  * ReplicatedMap&lt;String, Integer&gt; limits =
@@ -148,7 +148,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     }
 
     /**
-     * Opens the map of this name on this node. Open it once, and on each node.
+     * Opens the map of this name on this node, once. All nodes that keep states follow by themselves.
      *
      * @throws IllegalArgumentException if the name has more than 116 bytes
      * @throws IllegalStateException if the map is durable, and is open on this node already

@@ -14,8 +14,7 @@ public final class ReplicatedQueue {
     private ReplicatedQueue() {}
 
     /**
-     * Opens the queue of this name, once on a node. The nodes of the builder and keepers follow by themselves; open it
-     * on all other nodes too.
+     * Opens the queue of this name, once on a node. All nodes that keep states follow by themselves.
      *
      * @throws IllegalArgumentException if the name has more than 114 bytes
      * @throws IllegalStateException if the queue is open on this node already

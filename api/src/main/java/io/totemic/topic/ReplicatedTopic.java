@@ -15,8 +15,7 @@ import org.apache.pekko.Done;
 
 /**
  * The {@link Topic} of a node, which holds a replica of it. Its subscribers read that replica, so they cost no
- * messages. The nodes of the builder and keepers follow a topic by themselves; open it on all other nodes when they
- * start.
+ * messages. All nodes that keep states follow a topic by themselves.
  */
 public final class ReplicatedTopic<T> extends TypedTopic<T> implements Topic<T> {
 
