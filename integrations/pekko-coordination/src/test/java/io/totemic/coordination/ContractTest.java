@@ -271,6 +271,7 @@ final class ContractTest {
                 .tell(ReplicaActors.execute(0L, answer::complete));
         assertThat(get(answer)).asString().contains("Unknown", "ArithmeticException");
         assertThat(node.replicas().status())
+                .filteredOn(replica -> replica.group().equals("divide"))
                 .singleElement()
                 .asString()
                 .contains("isServing=false", "ArithmeticException");
