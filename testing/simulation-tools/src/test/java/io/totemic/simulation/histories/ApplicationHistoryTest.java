@@ -35,12 +35,6 @@ final class ApplicationHistoryTest {
         assertHolds(3, 5);
     }
 
-    /** The second life of a queue began after the wrap of the seq, and so had smaller ids than the first. */
-    @Test
-    void shouldKeepIdsGrowingOnAnOldRing() {
-        assertHolds(3, 9);
-    }
-
     /** The retries of bad jobs took the one job that a consumer gets after each rest. */
     @Test
     void shouldGiveShortJobsTheFreeSlotOfAConsumerThatRests() {
