@@ -9,7 +9,7 @@ import io.totemic.annotation.InternalApi;
 /** How the clients of a replica use it. */
 @InternalApi
 public enum Usage {
-    /** Other nodes may wait for a command, as for the release of a lock. */
+    /** Other nodes may wait for a command, as for a job of a queue. */
     GENERAL,
 
     /** Only its caller waits for a command, so the token may stay for that caller's next one. */

@@ -152,6 +152,9 @@ public final class Cpg {
     /** Run {@code action} on the ring loop when the member has left, before any other node can act on that. */
     public record WatchMember(GroupMember member, Runnable action) implements Command {}
 
+    /** Run the action on the ring loop, unless this node may have seen a member leave the group. */
+    public record IfNobodyHasLeft(String group, Runnable action) implements Command {}
+
     /** Follows {@link Wire}: where fences begin. */
     public record WireTracker(ActorRef<TrackerCommand> tracker) implements Command {}
 

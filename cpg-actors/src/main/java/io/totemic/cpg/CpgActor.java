@@ -201,6 +201,12 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
                     }
                     return this;
                 })
+                .onMessage(Cpg.IfNobodyHasLeft.class, m -> {
+                    if (!core.mayHaveLostMember(m.group())) {
+                        m.action().run();
+                    }
+                    return this;
+                })
                 .onMessage(Cpg.LeaveAll.class, m -> {
                     closed = m.replyTo();
                     core.onClose(effects);

@@ -49,6 +49,8 @@ public final class NodeFacade implements TotemicNode {
 
     private static final Duration STALL_OF_WRITES = Duration.ofSeconds(5);
 
+    private static final Duration FILES_WHOLE_WITHIN = Duration.ofSeconds(2);
+
     private final Supplier<NodeId> self;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors;
     private final CompletableFuture<Done> terminated;
@@ -254,7 +256,8 @@ public final class NodeFacade implements TotemicNode {
                     .leave()
                     .thenCompose(idle -> whenWritten())
                     .thenCompose(written -> services.registry().handOver())
-                    .thenCompose(gone -> protocolActors)
+                    .thenCompose(gone -> whenFilesAreWhole())
+                    .thenCompose(whole -> protocolActors)
                     .thenCompose(this::stop)
                     .thenApply(done -> {
                         // Before the caller continues, so that its next call is refused.
@@ -274,6 +277,16 @@ public final class NodeFacade implements TotemicNode {
             Stall.watch(STALL_OF_WRITES, writes::progress, services::after, () -> over.complete(null));
         }
         return over;
+    }
+
+    /** The next start needs no log then. If the disk hangs, the log is left, as after a crash. */
+    private CompletionStage<Void> whenFilesAreWhole() {
+        final CompletableFuture<Void> whole =
+                services.resources().files().finish().toCompletableFuture().copy();
+        if (!whole.isDone()) {
+            services.after(FILES_WHOLE_WITHIN, () -> whole.complete(null));
+        }
+        return whole;
     }
 
     private CompletionStage<Done> stop(final NodeGuardian.ProtocolActors started) {

@@ -35,6 +35,7 @@ import io.totemic.quorum.lease.LeaseEnvironment;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
 import io.totemic.totem.BarrierCommand;
+import io.totemic.totem.DiskMarks;
 import io.totemic.totem.HolderCommand;
 import io.totemic.totem.RetransmitTrackerActor;
 import io.totemic.totem.SequencerActor;
@@ -159,7 +160,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             QuorumLease lease,
             RingCalendar calendar,
             Optional<ActorRef<Rekeying.Command>> keys,
-            ActorRef<Reloading.Command> reloads) {}
+            ActorRef<Reloading.Command> reloads,
+            DiskMarks disks) {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.CFG");
 
@@ -252,8 +254,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                         runtime.probe(),
                         settings.totem().flow().maxPayloadBytes() + 2 * FrameLayout.MCAST_HEADER_LENGTH),
                 "membership");
+        final DiskMarks disks = new DiskMarks(self);
         tracker = spawn(
-                RetransmitTrackerActor.create(settings.totem(), runtime.time(), publisher, runtime.probe()), "tracker");
+                RetransmitTrackerActor.create(settings.totem(), runtime.time(), publisher, disks, runtime.probe()),
+                "tracker");
+        disks.wire(tracker.narrow());
         holder = spawn(
                 TokenHolderActor.create(settings.totem(), runtime.time(), publisher, lease, runtime.probe()), "holder");
         final EnumSet<ServiceId> services = EnumSet.of(ServiceId.CFG, ServiceId.CPG, ServiceId.VOTEQUORUM);
@@ -344,7 +349,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 lease.lease(),
                 leases.calendar(),
                 keys.map(KeyService::commands),
-                reload.narrow());
+                reload.narrow(),
+                disks);
         runtime.callbacks().execute(() -> started.complete(protocolActors));
     }
 

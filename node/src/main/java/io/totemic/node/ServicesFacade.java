@@ -23,6 +23,7 @@ import io.totemic.settings.NodeSettings;
 import io.totemic.spi.Encryption;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
+import io.totemic.totem.DiskMarks;
 import io.totemic.totem.reload.Reloading;
 import java.time.Duration;
 import java.util.Objects;
@@ -150,6 +151,11 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
+    public void ifNobodyHasLeft(final String group, final Runnable action) {
+        protocolActors.getNow(null).cpg().tell(new Cpg.IfNobodyHasLeft(group, action));
+    }
+
+    @Override
     public CompletionStage<NodeSettings> settings() {
         return requests.request((started, settings) -> started.guardian().tell(new NodeGuardian.GetSettings(settings)));
     }
@@ -239,6 +245,11 @@ final class ServicesFacade implements NodeServices {
     public void renewRing(final RingId ring, final long leastSeq) {
         calendar()
                 .request(() -> protocolActors.getNow(null).guardian().tell(new NodeGuardian.RenewRing(ring, leastSeq)));
+    }
+
+    @Override
+    public DiskMarks disks() {
+        return protocolActors.getNow(null).disks();
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
+import io.totemic.totem.DiskMarks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,9 @@ public interface NodeServices extends TotemicNode.Services {
     /** Runs {@code action} on the ring loop when this member of this node has left its group, or at once if it has. */
     void watchMember(GroupMember member, Runnable action);
 
+    /** Runs {@code action} on the ring loop, unless this node may have seen a member leave the group. */
+    void ifNobodyHasLeft(String group, Runnable action);
+
     /** What has happened on this node recently. */
     NodeJournal journal();
 
@@ -128,6 +132,9 @@ public interface NodeServices extends TotemicNode.Services {
      * @param leastSeq the next ring gets a greater sequence than this; 0 if any will do
      */
     void renewRing(RingId ring, long leastSeq);
+
+    /** How far the disks of all nodes have got. Known when the node has started. */
+    DiskMarks disks();
 
     /** Says how young a ring must be for replicas. Known when the node has started. */
     RingCalendar calendar();

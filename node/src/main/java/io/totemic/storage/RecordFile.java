@@ -11,7 +11,10 @@ import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
@@ -19,6 +22,9 @@ import java.util.zip.CRC32C;
 /**
  * A file that grows record by record, and can be replaced as a whole. What a method has written survives a power
  * failure when it returns. Each record is synced before the next is written, so only the last one can be torn.
+ *
+ * <p>A file that is marked as <i>continued</i> has its last records in the {@link NodeLog} of its directory. Its
+ * readers get those too.
  *
  * <p>Records pass through in pieces, so memory does not grow with their length. The methods block, and must be called
  * one at a time.
@@ -68,9 +74,14 @@ public final class RecordFile {
 
     private final Disk disk;
     private final String name;
+    private final NodeLog log;
     private Disk.File file;
     private RecordFormat format;
     private long endOffset;
+
+    /** The length of all records without their headers. */
+    private long contentBytes;
+
     private long sizeBytes;
     /** Under which the present file is kept when it is replaced; empty if it is not. */
     private String keptEnding = "";
@@ -79,8 +90,13 @@ public final class RecordFile {
 
     /** Refers to this file without opening it. */
     public RecordFile(final Disk disk, final String name) {
+        this(disk, name, new NodeLog(disk, RecordFiles.LOG_BYTES));
+    }
+
+    RecordFile(final Disk disk, final String name, final NodeLog log) {
         this.disk = disk;
         this.name = name;
+        this.log = log;
     }
 
     /** Sets what runs after each piece that is read or written. */
@@ -129,7 +145,71 @@ public final class RecordFile {
 
     private Found readExisting(final View view, final Consumer<ByteSource> records) throws IOException {
         try (Disk.File existing = disk.open(name)) {
-            return RecordReader.read(view.of(existing), disk.sectorBytes(), onProgress, records);
+            final FileBytes bytes = view.of(existing);
+            final Optional<RecordFormat> header = RecordFormat.of(bytes);
+            final AtomicLong readBytes = new AtomicLong();
+            final Found found = RecordReader.read(bytes, disk.sectorBytes(), onProgress, record -> {
+                readBytes.addAndGet(record.remainingBytes());
+                records.accept(record);
+            });
+            if (found.condition() == Condition.DAMAGED || !header.orElseThrow().isContinued()) {
+                return found;
+            }
+            return log.readRest(name, header.orElseThrow().salt(), readBytes.get(), records)
+                    .map(damage -> new Found(Condition.DAMAGED, damage))
+                    .orElse(found);
+        }
+    }
+
+    /** Tells this file from the earlier ones of its name. Known after {@link #replace}. */
+    int salt() {
+        return format.salt();
+    }
+
+    /** The length of all records without their headers. Known after {@link #replace}. */
+    long contentBytes() {
+        return contentBytes;
+    }
+
+    /** Says whether the last records may be only in the log. As for {@link #append}, call {@link #replace} first. */
+    void markContinued(final boolean isContinued) throws IOException {
+        format = format.continued(isContinued);
+        file.write(0, format.syncedUpTo(endOffset).fileHeader());
+        file.sync();
+    }
+
+    /** Whether the file with this salt is on the medium, and may be continued in the log. */
+    boolean needsLog(final int salt) throws IOException {
+        if (!disk.exists(name)) {
+            return false;
+        }
+        try (Disk.File existing = disk.open(name)) {
+            final Optional<RecordFormat> header = RecordFormat.of(existing);
+            // A process that has ended may have removed the mark without a sync.
+            existing.sync();
+            return header.map(found -> found.isContinued() && found.salt() == salt)
+                    .orElse(true);
+        }
+    }
+
+    /** Lets a continued file take its last records from the log, so that it can be moved. A damaged one stays. */
+    public void makeWhole() throws IOException {
+        if (!disk.exists(name)) {
+            return;
+        }
+        try (Disk.File existing = disk.open(name)) {
+            if (!RecordFormat.of(existing).filter(RecordFormat::isContinued).isPresent()) {
+                return;
+            }
+        }
+        final List<byte[]> first = new ArrayList<>();
+        final Found found = readExisting(stored -> stored, record -> {
+            if (first.isEmpty()) {
+                first.add(record.takeRest());
+            }
+        });
+        if (found.condition() != Condition.DAMAGED) {
+            replaceFirst(first.get(0));
         }
     }
 
@@ -206,6 +286,15 @@ public final class RecordFile {
 
     private void replace(final RecordFormat newFormat, final byte[] first, final FurtherRecords further)
             throws IOException {
+        if (!keptEnding.isEmpty()) {
+            final String ending = keptEnding;
+            keptEnding = "";
+            try {
+                makeWhole();
+            } finally {
+                keptEnding = ending;
+            }
+        }
         close();
         final String next = name + NEXT_ENDING;
         file = disk.open(next);
@@ -226,6 +315,7 @@ public final class RecordFile {
         keptEnding = "";
         disk.rename(next, name);
         disk.syncDirectory();
+        log.release(name);
     }
 
     /** Deletes the file. Copies that were kept for an operator remain. */
@@ -236,6 +326,7 @@ public final class RecordFile {
             disk.delete(name);
             disk.syncDirectory();
         }
+        log.release(name);
     }
 
     /** The next {@link #replace} keeps the present file with this ending. */
@@ -257,6 +348,7 @@ public final class RecordFile {
         format = newFormat;
         file.write(0, format.fileHeader());
         endOffset = RecordFormat.FILE_HEADER_BYTES;
+        contentBytes = 0;
         write(ByteSource.of(first));
         further.write();
         sizeBytes = endOffset;
@@ -273,14 +365,25 @@ public final class RecordFile {
             // A piece ends with its sector, so that a piece that was never written leaves a blank one.
             final byte[] piece = content.takeUpTo(RecordFormat.PIECE_BYTES - (int) (offset % disk.sectorBytes()));
             checksum.update(piece);
-            if (content.remainingBytes() == 0) {
-                file.write(endOffset, format.header(endOffset, length, checksum));
+            if (piece.length == length) {
+                // One system call for a short record.
+                final ByteBuffer whole = ByteBuffer.allocate(RecordFormat.HEADER_BYTES + length);
+                file.write(
+                        endOffset,
+                        whole.put(format.header(endOffset, length, checksum))
+                                .put(piece)
+                                .array());
+            } else {
+                if (content.remainingBytes() == 0) {
+                    file.write(endOffset, format.header(endOffset, length, checksum));
+                }
+                file.write(offset, piece);
             }
-            file.write(offset, piece);
             offset += piece.length;
             onProgress.run();
         } while (content.remainingBytes() > 0);
         endOffset = offset;
+        contentBytes += length;
     }
 
     /** Closes the file if it is open. */

@@ -5,6 +5,7 @@
 package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.protocol.ByteSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -24,6 +26,9 @@ import java.util.stream.Stream;
 /** The record files of a node, each of which has one user at a time. Safe from any thread. */
 @InternalApi
 public final class RecordFiles {
+
+    /** The nominal length of the log that the files share. The log and its copy in memory grow to twice as much. */
+    public static final int LOG_BYTES = 2 * 1024 * 1024;
 
     /** Leaves room for checksum and endings within the 255 bytes that file systems allow. */
     private static final int READABLE_CHARACTERS = 160;
@@ -41,13 +46,19 @@ public final class RecordFiles {
     public final class Turn implements AutoCloseable {
         private final CompletableFuture<Void> closed = new CompletableFuture<>();
         private final boolean isFirst;
+        private final String name;
+
+        /** Null until the file is replaced for the first time. */
+        private volatile Appender appender;
+
         private CompletableFuture<RecordFile> idle;
 
         private Turn(final String title) {
             final CompletableFuture<Void> previous = lastTurns.put(title, closed);
             isFirst = previous == null;
+            name = nameOf(title);
             idle = (isFirst ? disk : previous.thenCompose(over -> disk))
-                    .thenApply(ready -> new RecordFile(ready, nameOf(title)));
+                    .thenApply(ready -> new RecordFile(ready, name, log));
         }
 
         /** Whether nobody has had the file since the node was started. */
@@ -84,10 +95,57 @@ public final class RecordFiles {
             return result;
         }
 
-        /** Closes the file after the tasks that were submitted. */
+        /** Called in a task: replaces the file by one with these records. No append may be made meanwhile. */
+        public void replace(final RecordFile file, final byte[] first, final List<ByteSource> further)
+                throws IOException {
+            if (appender == null) {
+                appender = new Appender(name, log, this::submit);
+                appending.put(name, this);
+            }
+            appender.onReplacing();
+            file.replace(first, further);
+            appender.onReplaced(file);
+        }
+
+        /**
+         * Adds bytes to the file, which must have been {@linkplain #replace replaced}. Readers get the bytes of one or
+         * more appends as a record. Does not block.
+         *
+         * @param mayShare whether the bytes may wait in the log of the node, which release 0.6 does not read
+         * @return completes on a thread of the disk when these bytes and all before them survive a power failure. After
+         *     a failure, the file must be replaced
+         */
+        public CompletionStage<Void> append(final byte[] bytes, final boolean mayShare) {
+            return appender.append(bytes, mayShare);
+        }
+
+        /** Deletes the file after the tasks that were submitted. */
+        public CompletionStage<Void> delete() {
+            return submit(file -> {
+                if (appender != null) {
+                    appender.onReplacing();
+                }
+                file.delete();
+                return null;
+            });
+        }
+
+        /** Completes when the file has all its records, or when its disk has failed. */
+        private CompletableFuture<Void> finish() {
+            if (appender != null && !isAbandoned) {
+                appender.finish();
+            }
+            return this.<Void>submit(file -> null).toCompletableFuture();
+        }
+
+        /** Closes the file after the tasks that were submitted. It then needs the log no more. */
         @Override
         public void close() {
+            if (appender != null && !isAbandoned) {
+                appender.finish();
+            }
             submit(file -> {
+                        appending.remove(name, this);
                         file.close();
                         return null;
                     })
@@ -98,7 +156,10 @@ public final class RecordFiles {
     private final CompletableFuture<Disk> disk = new CompletableFuture<>();
     private final Map<String, CompletableFuture<Void>> lastTurns = new ConcurrentHashMap<>();
     private final CompletableFuture<Void> used = new CompletableFuture<>();
+    private final Map<String, Turn> appending = new ConcurrentSkipListMap<>();
     private volatile List<Path> strays = List.of();
+    private volatile NodeLog log;
+    private volatile boolean isAbandoned;
 
     /** Sets which files other node ids have left in the state directory. Call it before {@link #mount}. */
     public void noteStrays(final List<Path> files) {
@@ -112,7 +173,30 @@ public final class RecordFiles {
 
     /** Sets where the files are. Tasks wait until then. */
     public void mount(final Disk ready) {
+        mount(ready, LOG_BYTES);
+    }
+
+    /** The same with another nominal length of the log. A simulation gives it a short one, so that it is replaced. */
+    public void mount(final Disk ready, final int logBytes) {
+        log = new NodeLog(ready, logBytes);
         disk.complete(ready);
+    }
+
+    /** The node is about to stop. Its files take their records from the log, and get later ones directly. */
+    public CompletionStage<Void> finish() {
+        if (log == null || !used.isDone()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        log.end();
+        return CompletableFuture.allOf(
+                        appending.values().stream().map(Turn::finish).toArray(CompletableFuture<?>[]::new))
+                .thenCompose(whole -> log.close());
+    }
+
+    /** The node gives up its directory, which its successor may open at once. So no checkpoint begins any more. */
+    void abandon() {
+        isAbandoned = true;
+        log.abandon();
     }
 
     /** Queues for the file with this title, which may be any text. */
@@ -172,7 +256,7 @@ public final class RecordFiles {
         return disk.thenCompose(ready -> CompletableFuture.supplyAsync(
                 () -> {
                     final List<T> first = new ArrayList<>();
-                    new RecordFile(ready, name).readInPieces(record -> {
+                    new RecordFile(ready, name, log).readInPieces(record -> {
                         if (first.isEmpty()) {
                             first.add(decode.apply(record.takeRest()));
                         }

@@ -4,6 +4,8 @@
  */
 package io.totemic.storage;
 
+import io.totemic.migration.FileBytes;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
@@ -14,7 +16,7 @@ import java.util.zip.Checksum;
  * The bytes of a {@link RecordFile}. Big-endian; checksums are CRC-32C.
  *
  * <pre>
- * file     "TOTEMLOG", format i32 = 2, synced length i64, salt i32, checksum of these i32; records; zeros
+ * file     "TOTEMLOG", format i32 = 2 or 3, synced length i64, salt i32, checksum of these i32; records; zeros
  * record   mark i32, length i32, checksum of the content i32, checksum of salt, offset and the last two i32; content
  * </pre>
  *
@@ -28,7 +30,12 @@ import java.util.zip.Checksum;
  */
 record RecordFormat(int number, long syncedBytes, int salt) {
 
-    static final int PRESENT = 2;
+    /** The file has all its records. */
+    static final int WHOLE = 2;
+
+    /** The same bytes, but the last records may be only in the {@link NodeLog}. */
+    static final int CONTINUED = 3;
+
     static final int FILE_HEADER_BYTES = 28;
     static final int HEADER_BYTES = 16;
 
@@ -43,8 +50,7 @@ record RecordFormat(int number, long syncedBytes, int salt) {
 
     /** For a file that begins with this record, and then has so many bytes of further records with their headers. */
     static RecordFormat of(final byte[] first, final long furtherBytes) {
-        return new RecordFormat(
-                PRESENT, furtherBytes + FILE_HEADER_BYTES + HEADER_BYTES + first.length, checksum(first));
+        return new RecordFormat(WHOLE, furtherBytes + FILE_HEADER_BYTES + HEADER_BYTES + first.length, checksum(first));
     }
 
     /** Reads the header of a file; empty if it is damaged. */
@@ -54,9 +60,22 @@ record RecordFormat(int number, long syncedBytes, int salt) {
                 .filter(format -> Arrays.equals(format.fileHeader(), fileHeader));
     }
 
+    /** The same from a file. */
+    static Optional<RecordFormat> of(final FileBytes file) throws IOException {
+        return file.sizeBytes() < FILE_HEADER_BYTES ? Optional.empty() : decode(file.read(0, FILE_HEADER_BYTES));
+    }
+
     /** For the same file, after a sync at this length. */
     RecordFormat syncedUpTo(final long lengthBytes) {
         return new RecordFormat(number, lengthBytes, salt);
+    }
+
+    RecordFormat continued(final boolean isContinued) {
+        return new RecordFormat(isContinued ? CONTINUED : WHOLE, syncedBytes, salt);
+    }
+
+    boolean isContinued() {
+        return number == CONTINUED;
     }
 
     byte[] fileHeader() {

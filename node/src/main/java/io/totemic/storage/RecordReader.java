@@ -46,18 +46,15 @@ final class RecordReader {
     static RecordFile.Found read(
             final FileBytes file, final int sectorBytes, final Runnable onProgress, final Consumer<ByteSource> records)
             throws IOException {
-        final RecordFormat format = file.sizeBytes() < RecordFormat.FILE_HEADER_BYTES
-                ? null
-                : RecordFormat.decode(file.read(0, RecordFormat.FILE_HEADER_BYTES))
-                        .orElse(null);
+        final RecordFormat format = RecordFormat.of(file).orElse(null);
         if (format == null) {
             return new RecordFile.Found(RecordFile.Condition.DAMAGED, "its header does not match its checksum");
         }
-        if (format.number() > RecordFormat.PRESENT) {
+        if (format.number() > RecordFormat.CONTINUED) {
             throw new IllegalStateException("its format is " + format.number() + ", must be at most "
-                    + RecordFormat.PRESENT + "; a later build has written it");
+                    + RecordFormat.CONTINUED + "; a later build has written it");
         }
-        if (format.number() < RecordFormat.PRESENT) {
+        if (format.number() < RecordFormat.WHOLE) {
             return new RecordFile.Found(
                     RecordFile.Condition.DAMAGED,
                     "it has format " + format.number() + ", and was not migrated at the start");

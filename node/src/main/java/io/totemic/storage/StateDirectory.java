@@ -56,6 +56,7 @@ public final class StateDirectory implements AutoCloseable {
     private final FilesWithOneOpen stateFiles;
     private final StoredState stored;
     private volatile boolean isClosed;
+    private volatile RecordFiles mounted;
 
     private StateDirectory(
             final NodeFolder own, final StateLock lock, final ClusterConfig config, final Executor blocking)
@@ -208,6 +209,7 @@ public final class StateDirectory implements AutoCloseable {
 
     /** Gives the durable replicas their files. {@code onSync} receives the ns that each sync has taken. */
     public void mount(final RecordFiles files, final Executor blocking, final LongConsumer onSync) {
+        mounted = files;
         files.noteStrays(strays);
         files.mount(new FileDisk(own.replicas(), blocking, onSync));
     }
@@ -215,6 +217,9 @@ public final class StateDirectory implements AutoCloseable {
     @Override
     public void close() {
         isClosed = true;
+        if (mounted != null) {
+            mounted.abandon();
+        }
         stateFiles.close();
         lock.close();
     }

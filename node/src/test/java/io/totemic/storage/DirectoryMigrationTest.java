@@ -147,7 +147,7 @@ final class DirectoryMigrationTest {
 
     @Test
     void shouldLeaveAFileOfALaterFormatForItsReaderToRefuse() throws IOException {
-        final byte[] later = new RecordFormat(3, 0, 0).fileHeader();
+        final byte[] later = new RecordFormat(4, 0, 0).fileHeader();
         Files.write(directory.resolve(NAME), later);
 
         migrate();

@@ -223,8 +223,8 @@ final class RecordFileTest {
 
     @Test
     void shouldRefuseTheFormatOfALaterBuild() {
-        assertThatThrownBy(() -> read(new RecordFormat(3, 0, 0).fileHeader()))
-                .hasMessageContaining("format is 3, must be at most 2");
+        assertThatThrownBy(() -> read(new RecordFormat(4, 0, 0).fileHeader()))
+                .hasMessageContaining("format is 4, must be at most 3");
     }
 
     @Test

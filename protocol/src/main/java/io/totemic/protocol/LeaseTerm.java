@@ -34,8 +34,9 @@ public final class LeaseTerm {
      *
      * @param atNs when all holders on those nodes have stopped
      * @param delayNs how long a holder needs to notice a loss and stop; 0 unless the ring watches for silence
+     * @param isFirst whether the ring has all nodes, and none of them has been on a primary ring before
      */
-    public record Takeover(long atNs, long delayNs, ForClients forClients) {}
+    public record Takeover(long atNs, long delayNs, ForClients forClients, boolean isFirst) {}
 
     /**
      * What the members of a ring have said about the leases of clients.

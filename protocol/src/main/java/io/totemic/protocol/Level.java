@@ -68,6 +68,30 @@ public enum Level {
         return this != V0_6;
     }
 
+    /** Whether disks are heard of by receipts, and a node may have the last writes of its states only in its log. */
+    @MixedWith(V0_6)
+    public boolean sharesOneLog() {
+        return this != V0_6;
+    }
+
+    /** Whether a holder's node says if its lock is still held, so that an unlock need not wait for its release. */
+    @MixedWith(V0_6)
+    public boolean vouchesForLocks() {
+        return this != V0_6;
+    }
+
+    /** Whether the members expect that a sequencer holds the token of an idle ring. */
+    @MixedWith(V0_6)
+    public boolean keepsIdleSequencers() {
+        return this != V0_6;
+    }
+
+    /** Whether the replicas of a map can add to a number. */
+    @MixedWith(V0_6)
+    public boolean addsToNumbers() {
+        return this != V0_6;
+    }
+
     /** The release, such as {@code 0.7}. */
     @Override
     public String toString() {

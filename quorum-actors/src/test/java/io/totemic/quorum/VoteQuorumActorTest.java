@@ -340,7 +340,7 @@ class VoteQuorumActorTest {
                             new NodeMemory(Optional.empty(), false, LostRoster.UNKNOWN, 0, () -> false))
                     .onConfiguration(REGULAR, 0, effects);
             final byte[] votes = ((QuorumEffect.Contribute) effects.asList().get(0)).contribution();
-            contributions.put(node, new Terms(0, 10, 22, 0, 0, 0, 0, 0, Seniority.NONE).before(votes));
+            contributions.put(node, new Terms(0, 10, 22, 0, 0, 0, 0, 0, Seniority.NONE, false).before(votes));
         }
         return new ServiceEvent.Synchronised(REGULAR, BOTH, contributions, null);
     }

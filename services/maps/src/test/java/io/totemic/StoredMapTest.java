@@ -94,7 +94,7 @@ final class StoredMapTest {
     @Test
     void shouldNameAFileOfALaterFormatAndLeaveItAlone() throws Exception {
         final byte[] later = Files.readAllBytes(directory.resolve(FILE));
-        ByteBuffer.wrap(later).putInt(8, 3);
+        ByteBuffer.wrap(later).putInt(8, 4);
         final CRC32C checksum = new CRC32C();
         checksum.update(later, 0, 24);
         ByteBuffer.wrap(later).putInt(24, (int) checksum.getValue());
@@ -103,7 +103,7 @@ final class StoredMapTest {
         final Totemic totemic = start();
         final ReplicatedMap<String, Integer> map = open(totemic);
 
-        assertThatThrownBy(() -> get(map.read())).hasMessageContainingAll(FILE, "its format is 3, must be at most 2");
+        assertThatThrownBy(() -> get(map.read())).hasMessageContainingAll(FILE, "its format is 4, must be at most 3");
         assertThat(totemic.replicas().areServing()).isFalse();
         assertThat(directory.resolve(FILE)).hasBinaryContent(later);
     }

@@ -326,6 +326,11 @@ public final class DrivenRun {
         return network.counts().carried();
     }
 
+    /** How many messages the actors of all nodes have handled so far. */
+    public long handledMessages() {
+        return scheduling.messages();
+    }
+
     /** Ends every fault of the network, of disks and of running nodes. Nodes that are down stay down. */
     public void heal() {
         nodes.heal();

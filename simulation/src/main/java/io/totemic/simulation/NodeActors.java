@@ -91,9 +91,10 @@ final class NodeActors {
         final CompletableFuture<NodeGuardian.ProtocolActors> doors =
                 node.protocolActors().thenApply(this::doors);
         final NodeResources resources = NodeResources.of(node.lives(), configured);
-        resources.files().mount(node.replicaFiles());
+        resources.files().mount(node.replicaFiles(), node.logBytes());
         resources.snapshotThreads(tasks::runBeside);
         resources.headroom(new Headroom(HEAP_BYTES));
+
         final Config settings = system.shared().settings().config();
         resources.budget().configure(settings, 0);
         resources.prefix(NamePrefix.of(settings.getString(NamePrefix.SETTING)));
@@ -195,6 +196,7 @@ final class NodeActors {
      */
     private NodeGuardian.ProtocolActors doors(final NodeGuardian.ProtocolActors protocolActors) {
         final ActorRef<Cpg.Command> cpg = door(protocolActors.cpg(), "cpg-door");
+        protocolActors.disks().wire(door(protocolActors.disks().tracker(), "tracker-door"));
         return new NodeGuardian.ProtocolActors(
                 machinery(Behaviors.receiveMessage(command -> onCommand(protocolActors, command)), "guardian-door"),
                 cpg,
@@ -206,7 +208,8 @@ final class NodeActors {
                 protocolActors.lease(),
                 protocolActors.calendar(),
                 protocolActors.keys(),
-                protocolActors.reloads());
+                protocolActors.reloads(),
+                protocolActors.disks());
     }
 
     private Behavior<NodeGuardian.Command> onCommand(
@@ -227,6 +230,7 @@ final class NodeActors {
     private <T> ActorRef<T> door(final ActorRef<T> actor, final String name) {
         return machinery(
                 Behaviors.receiveMessage(command -> {
+                    system.scheduling().onPassedOn();
                     actor.tell(command);
                     return Behaviors.same();
                 }),

@@ -38,6 +38,11 @@ final class SimulatedDirectory {
     private TreeMap<String, Content> syncedNames = new TreeMap<>();
     private boolean isFailing;
 
+    /** Far shorter than a real log, so that a run has many checkpoints and replacements. */
+    int logBytes = 4096;
+
+    long syncs;
+
     /** A file as programs see it, and as it is on the medium. */
     private static final class Content {
         /** Zeros beyond the length. It grows ahead of that, or a file written in pieces would be copied for each. */
@@ -254,6 +259,7 @@ final class SimulatedDirectory {
         @Override
         public void sync() throws IOException {
             access.operate();
+            syncs++;
             if (isFailing) {
                 content.dirtySectors.clear();
                 throw new IOException("Input/output error");

@@ -170,6 +170,10 @@ final class SimulatedDisk {
             replicaFiles.close();
         }
 
+        int logBytes() {
+            return replicas.logBytes;
+        }
+
         /** The files of durable replicas. */
         Disk replicaFiles() {
             return replicaFiles;

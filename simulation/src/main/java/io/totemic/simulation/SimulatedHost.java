@@ -14,6 +14,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.settings.NodeSettings;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.Disk;
+import io.totemic.storage.RecordFiles;
 import io.totemic.storage.StoredState;
 import io.totemic.totem.reload.ConfigurationFile;
 import io.totemic.totem.reload.core.Reading;
@@ -177,5 +178,15 @@ public final class SimulatedHost {
                                             .toString())
                             : new Reading.Refused(rule.get()));
         };
+    }
+
+    /** From its next start on, the node has a log of the real length. */
+    public void useRealLog() {
+        disk.replicas().logBytes = RecordFiles.LOG_BYTES;
+    }
+
+    /** How often a file of a durable state, or the log, has been synced. */
+    public long syncs() {
+        return disk.replicas().syncs;
     }
 }

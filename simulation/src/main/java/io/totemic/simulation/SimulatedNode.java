@@ -185,6 +185,10 @@ final class SimulatedNode implements Owner {
         return lives;
     }
 
+    int logBytes() {
+        return disk.logBytes();
+    }
+
     /** The node's files of durable replicas. */
     Disk replicaFiles() {
         return disk.replicaFiles();

@@ -13,6 +13,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.apache.pekko.dispatch.Mailbox;
 
 /**
  * Virtual time, and the choice of what runs next: tasks of actors in an order drawn from the seed, events in the order
@@ -124,6 +125,7 @@ final class SimulatedScheduling implements Loop {
     private long nowNs;
     private long nextOrder;
     private long steps;
+    private long messages;
     private long stepBound = Long.MAX_VALUE;
     private long digest;
     private TaskWatch taskWatch = NO_WATCH;
@@ -141,6 +143,7 @@ final class SimulatedScheduling implements Loop {
         nowNs = 0;
         nextOrder = 0;
         steps = 0;
+        messages = 0;
         digest = seed;
         foreignThread.set(null);
         stepBound = newStepBound;
@@ -179,6 +182,16 @@ final class SimulatedScheduling implements Loop {
     @Override
     public long steps() {
         return steps;
+    }
+
+    /** How many messages actors have handled. A mailbox runs for one at a time. */
+    long messages() {
+        return messages;
+    }
+
+    /** An actor that a real node does not have has passed a message on. */
+    void onPassedOn() {
+        messages--;
     }
 
     SplittableRandom random() {
@@ -274,6 +287,7 @@ final class SimulatedScheduling implements Loop {
         countStep();
         final int waiting = tasks.size();
         running = action;
+        messages += action instanceof Mailbox ? 1 : 0;
         // One thread stands for all threads of all nodes.
         ThreadStays.apart(() -> taskWatch.run(action));
         running = null;

@@ -9,6 +9,7 @@ import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.TokenHoldCancel;
+import io.totemic.totem.core.Distances;
 import io.totemic.totem.core.ForwardProgress;
 import io.totemic.totem.core.OldFrame;
 import io.totemic.totem.core.OutgoingMessage;
@@ -73,4 +74,7 @@ public sealed interface HolderCommand extends ProtocolMessage {
 
     /** Answer with the number of tokens accepted. */
     record GetAcceptedTokens(ActorRef<Long> replyTo) implements HolderCommand {}
+
+    /** From the tracker: which members are far away. */
+    record Measured(Distances distances) implements HolderCommand {}
 }

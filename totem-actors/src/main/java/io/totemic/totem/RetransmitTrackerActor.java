@@ -13,6 +13,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TrackerStatus;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.totem.core.RetransmitTracker;
 import io.totemic.totem.core.ServiceEvent;
@@ -41,6 +42,8 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     private final RetransmitTracker core;
     private final ReadFences fences;
     private final Alarm alarm;
+    private final DiskMarks disks;
+    private final Alarm diskAlarm;
     private final Effects<TrackerEffect> effects = new Effects<>();
     private ActorRef<MembershipActor.Command> membership;
     private ActorRef<HolderCommand> holder;
@@ -49,8 +52,12 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
 
     /** The behaviour of one node's tracker, to be run on the ring loop of that node. */
     public static Behavior<ProtocolMessage> create(
-            final TotemSettings settings, final RingTime time, final TotemFrames frames, final RingProbe probe) {
-        return Behaviors.setup(context -> new RetransmitTrackerActor(context, settings, time, frames, probe));
+            final TotemSettings settings,
+            final RingTime time,
+            final TotemFrames frames,
+            final DiskMarks disks,
+            final RingProbe probe) {
+        return Behaviors.setup(context -> new RetransmitTrackerActor(context, settings, time, frames, disks, probe));
     }
 
     private RetransmitTrackerActor(
@@ -58,8 +65,10 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
             final TotemSettings settings,
             final RingTime time,
             final TotemFrames frames,
+            final DiskMarks disks,
             final RingProbe probe) {
         super(context);
+        this.disks = disks;
         this.time = time;
         this.frames = frames;
         this.probe = probe;
@@ -68,6 +77,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
 
         final ActorRef<ProtocolMessage> self = context.getSelf();
         alarm = time.alarm(() -> self.tell(new TrackerCommand.RepairsDue()));
+        diskAlarm = time.alarm(() -> self.tell(new TrackerCommand.DiskReceiptsDue()));
     }
 
     @Override
@@ -93,6 +103,19 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
                 .onMessage(TrackerCommand.ReceiptReceived.class, m -> {
                     core.onReceipt(m.receipt(), effects);
                     return applied();
+                })
+                .onMessage(TrackerCommand.DiskReceiptReceived.class, m -> {
+                    core.onDiskReceipt(m.receipt(), time.nowNs(), effects);
+                    return withDiskAlarm();
+                })
+                .onMessage(TrackerCommand.DiskAdvanced.class, m -> {
+                    disks.takeOwn(own -> core.onDiskMark(own.ringId(), own.mark(), own.waiters()));
+                    core.onDiskMarksOver(time.nowNs(), effects);
+                    return withDiskAlarm();
+                })
+                .onMessage(TrackerCommand.DiskReceiptsDue.class, m -> {
+                    core.onDiskReceiptsDue(time.nowNs(), effects);
+                    return withDiskAlarm();
                 })
                 .onMessage(TrackerCommand.PieceReceived.class, m -> {
                     core.onPiece(m.piece(), time.nowNs(), effects);
@@ -172,6 +195,11 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
         return applied();
     }
 
+    private Behavior<ProtocolMessage> withDiskAlarm() {
+        diskAlarm.set(core.diskReceiptsDueNs());
+        return applied();
+    }
+
     private Behavior<ProtocolMessage> applied() {
         probe.queued(core.queuedFrames(), RetransmitTracker.QUEUE_CAPACITY);
         effects.drainTo(TrackerEffect::applyTo, this);
@@ -209,6 +237,22 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
     @Override
     public void sendReceipt(final TrackerEffect.SendReceipt effect) {
         frames.sendReceipt(effect.targets(), effect.receipt());
+    }
+
+    @Override
+    public void sendDiskReceipt(final TrackerEffect.SendDiskReceipt effect) {
+        frames.sendDiskReceipt(effect.target(), effect.receipt());
+    }
+
+    @Override
+    public void reportDistances(final TrackerEffect.ReportDistances effect) {
+        holder.tell(new HolderCommand.Measured(effect.distances()));
+    }
+
+    @Override
+    public void reportDisk(final TrackerEffect.ReportDisk effect) {
+        final DiskReceipt receipt = effect.receipt();
+        receipt.marks().forEach(mark -> disks.tell(receipt.ringId(), receipt.sender(), mark));
     }
 
     @Override

@@ -96,6 +96,10 @@ public final class TokenHolderActor extends AbstractBehavior<ProtocolMessage> im
                     core.onProgress(m.progress(), time.nowNs(), effects);
                     return applied();
                 })
+                .onMessage(HolderCommand.Measured.class, m -> {
+                    core.onDistances(m.distances());
+                    return this;
+                })
                 .onMessage(HolderCommand.Throttle.class, m -> {
                     core.onThrottle(m.isThrottled(), time.nowNs(), effects);
                     return applied();

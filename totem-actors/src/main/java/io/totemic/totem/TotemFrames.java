@@ -6,6 +6,7 @@ package io.totemic.totem;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
@@ -41,6 +42,9 @@ public interface TotemFrames {
 
     /** To each of these other nodes. */
     void sendReceipt(NodeSet targets, Receipt receipt);
+
+    /** To another node. */
+    void sendDiskReceipt(NodeId target, DiskReceipt receipt);
 
     /** Like {@link #multicast}, before anything is delivered here. */
     default void multicastAtOnce(final List<RegularMessage> frames) {

@@ -9,6 +9,7 @@ import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.ReadFence;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.TrackerStatus;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Piece;
@@ -53,6 +54,15 @@ public sealed interface TrackerCommand extends ProtocolMessage {
 
     /** A receipt from the network. */
     record ReceiptReceived(Receipt receipt) implements TrackerCommand {}
+
+    /** A receipt of a disk from the network. */
+    record DiskReceiptReceived(DiskReceipt receipt) implements TrackerCommand {}
+
+    /** From the disk of this node: marks wait in the {@link DiskMarks}. */
+    record DiskAdvanced() implements TrackerCommand {}
+
+    /** From the tracker's own alarm: receipts of the disk are to be sent or repeated. */
+    record DiskReceiptsDue() implements TrackerCommand {}
 
     /** From the holder, before the seal: forwards that it has not seen numbered. */
     record OpenForwards(List<Forward> forwards) implements TrackerCommand {}

@@ -21,6 +21,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.TrackerStatus;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
@@ -29,6 +30,7 @@ import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.Reservation;
 import io.totemic.protocol.message.TokenHoldCancel;
+import io.totemic.totem.core.Distances;
 import io.totemic.totem.core.FlowLimits;
 import io.totemic.totem.core.ForwardProgress;
 import io.totemic.totem.core.LossLimits;
@@ -111,6 +113,9 @@ class TotemActorsTest {
         }
 
         @Override
+        public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt) {}
+
+        @Override
         public void sendReceipt(final NodeSet targets, final Receipt receipt) {
             sent.add("receipt to " + targets);
         }
@@ -128,7 +133,8 @@ class TotemActorsTest {
 
     @Test
     void shouldHandleEveryMessageOfTheTracker() {
-        final var actor = BehaviorTestKit.create(RetransmitTrackerActor.create(SETTINGS, time, frames, RingProbe.NONE));
+        final var actor = BehaviorTestKit.create(
+                RetransmitTrackerActor.create(SETTINGS, time, frames, new DiskMarks(SELF), RingProbe.NONE));
 
         runAll(
                 actor,
@@ -149,6 +155,9 @@ class TotemActorsTest {
                         new TrackerCommand.RepairsDue(),
                         new TrackerCommand.PieceReceived(new Piece(frame(1), 0, frame(1).payload().length)),
                         new TrackerCommand.ReceiptReceived(new Receipt(SELF, RING, 2, 2)),
+                        new TrackerCommand.DiskReceiptReceived(new DiskReceipt(SELF, RING, 0, 0, 0, List.of())),
+                        new TrackerCommand.DiskAdvanced(),
+                        new TrackerCommand.DiskReceiptsDue(),
                         new TrackerCommand.OpenForwards(List.of()),
                         new TrackerCommand.SettingsChanged(SETTINGS),
                         new TrackerCommand.GetStatus(status.getRef())));
@@ -183,6 +192,7 @@ class TotemActorsTest {
                         new HolderCommand.InstallPassed(PLAN),
                         new HolderCommand.Synchronised(RING),
                         new HolderCommand.Throttle(false),
+                        new HolderCommand.Measured(Distances.NEAR),
                         new HolderCommand.Progressed(new ForwardProgress(0, 0, 0, ForwardProgress.News.NUMBERED)),
                         new HolderCommand.Submit(new OutgoingMessage(ServiceId.CPG, new byte[3])),
                         arrived(4),
@@ -210,7 +220,7 @@ class TotemActorsTest {
                 BehaviorTestKit.create(SequencerActor.create(SELF, time, tracker.getRef())),
                 List.of(SequencerCommand.class),
                 List.of(
-                        new SequencerCommand.Granted(new Sequencer.Grant(reserved, ALONE, 1)),
+                        new SequencerCommand.Granted(new Sequencer.Grant(reserved, ALONE, 1, 1)),
                         new SequencerCommand.ForwardsReceived(List.of(forward, forward)),
                         new SequencerCommand.ReceiptReceived(new Receipt(SELF, RING, 1, 0)),
                         new SequencerCommand.RestOver(),

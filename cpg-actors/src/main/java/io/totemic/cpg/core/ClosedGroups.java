@@ -703,4 +703,9 @@ public final class ClosedGroups {
         final LocalMember local = locals.find(member);
         return local != null && !local.isLeaving && !local.isLeaveWaiting;
     }
+
+    /** False if this node has seen no member leave the group. */
+    public boolean mayHaveLostMember(final String group) {
+        return directory.mayHaveLostMember(group);
+    }
 }

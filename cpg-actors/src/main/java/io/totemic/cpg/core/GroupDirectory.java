@@ -10,8 +10,10 @@ import io.totemic.protocol.group.ChangeReason;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -24,6 +26,10 @@ import java.util.TreeSet;
  */
 public final class GroupDirectory {
 
+    /** Once members have left so many groups, any group counts as one of them. */
+    private static final int DESERTED_MAX = 1_024;
+
+    private final Set<String> deserted = new HashSet<>();
     private final TreeMap<GroupMember, String> groupOf = new TreeMap<>();
     private final TreeMap<String, TreeSet<GroupMember>> membersOf = new TreeMap<>();
 
@@ -35,6 +41,11 @@ public final class GroupDirectory {
     /** Members of a group, in ascending order; none if there is no such group. */
     public List<GroupMember> membersOf(final String group) {
         return List.copyOf(membersOf.getOrDefault(group, new TreeSet<>()));
+    }
+
+    /** False if this node has seen no member leave the group. */
+    public boolean mayHaveLostMember(final String group) {
+        return deserted.size() == DESERTED_MAX || deserted.contains(group);
     }
 
     /** All groups by name, each with its members in ascending order. */
@@ -65,6 +76,9 @@ public final class GroupDirectory {
         if (group != null) {
             final TreeSet<GroupMember> members = membersOf.get(group);
             members.remove(member);
+            if (deserted.size() < DESERTED_MAX) {
+                deserted.add(group);
+            }
             if (members.isEmpty()) {
                 membersOf.remove(group);
             }

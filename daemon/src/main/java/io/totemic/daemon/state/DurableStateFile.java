@@ -55,6 +55,18 @@ record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, Strin
                 path.getFileName().toString());
     }
 
+    /** Lets the file take its last writes from the log of its folder. */
+    static void makeWhole(final Path path) throws IOException {
+        final RecordFile file = open(path);
+        try {
+            file.makeWhole();
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
+        } finally {
+            file.close();
+        }
+    }
+
     ClusterId cluster() {
         return label.map(known -> known.set().cluster()).orElse(ClusterId.NONE);
     }

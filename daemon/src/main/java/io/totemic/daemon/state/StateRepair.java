@@ -79,6 +79,7 @@ final class StateRepair implements AutoCloseable {
         }
         for (final Path path : folder.stateFiles()) {
             if (!DurableStateFile.read(path, folder.node()).cluster().equals(own)) {
+                DurableStateFile.makeWhole(path);
                 move(path);
             }
         }

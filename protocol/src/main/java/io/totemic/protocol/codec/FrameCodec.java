@@ -7,6 +7,7 @@ package io.totemic.protocol.codec;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -48,6 +49,9 @@ public final class FrameCodec {
         }
         if (message instanceof Receipt receipt) {
             return ReceiptCodec.encode(receipt, buffer, offset);
+        }
+        if (message instanceof DiskReceipt receipt) {
+            return DiskReceiptCodec.encode(receipt, buffer, offset);
         }
         if (message instanceof Piece piece) {
             return PieceCodec.encode(piece, buffer, offset);
@@ -97,6 +101,7 @@ public final class FrameCodec {
             case FrameLayout.TYPE_BEACON -> BeaconCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_FORWARD -> ForwardCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.decode(buffer, offset, order, known);
+            case FrameLayout.TYPE_DISK_RECEIPT -> DiskReceiptCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_PIECE -> PieceCodec.decode(buffer, offset, length, order, known);
             default -> throw new IllegalArgumentException("frame was not checked");

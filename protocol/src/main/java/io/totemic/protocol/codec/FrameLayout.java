@@ -33,6 +33,7 @@ public final class FrameLayout {
     public static final int TYPE_RECEIPT = 10;
     public static final int TYPE_TRIAL = 11;
     public static final int TYPE_PIECE = 12;
+    public static final int TYPE_DISK_RECEIPT = 13;
 
     /** Length of a trial without notes and padding. */
     public static final int TRIAL_HEADER_LENGTH = 32;

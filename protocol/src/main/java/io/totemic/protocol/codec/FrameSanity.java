@@ -43,6 +43,7 @@ public final class FrameSanity {
             case FrameLayout.TYPE_BEACON -> BeaconCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_FORWARD -> ForwardCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_RECEIPT -> ReceiptCodec.check(buffer, offset, length);
+            case FrameLayout.TYPE_DISK_RECEIPT -> DiskReceiptCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_PIECE -> PieceCodec.check(buffer, offset, length, order);
             default -> FrameFault.TYPE;

@@ -17,5 +17,6 @@ public sealed interface TotemMessage
                 Beacon,
                 Forward,
                 Receipt,
+                DiskReceipt,
                 Trial,
                 Piece {}

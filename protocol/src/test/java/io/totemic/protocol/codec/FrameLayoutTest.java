@@ -14,6 +14,7 @@ import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Congestion;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -23,6 +24,7 @@ import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
@@ -222,6 +224,27 @@ class FrameLayoutTest {
                         c070 03 0a 00 00000002 00000000
                         00000001 0000000a0b0c0d0e
                         00000009 00000008
+                        """),
+                frame(
+                        "disk receipt",
+                        new DiskReceipt(
+                                NODE_2,
+                                RING,
+                                5,
+                                6,
+                                4,
+                                List.of(new DiskReceipt.Mark(new DiskReceipt.Round(NODE_2, 7, 8), 9))),
+                        """
+                        70c0 03 0d 00 02000000 00000000
+                        01000000 0e0d0c0b0a000000
+                        0500000000000000 0600000000000000 0400000000000000
+                        02000000 07000000 0800000000000000 0900000000000000
+                        """,
+                        """
+                        c070 03 0d 00 00000002 00000000
+                        00000001 0000000a0b0c0d0e
+                        0000000000000005 0000000000000006 0000000000000004
+                        00000002 00000007 0000000000000008 0000000000000009
                         """),
                 frame("token hold cancel", new TokenHoldCancel(NODE_2, RING), """
                         70c0 03 05 00 02000000 00000000

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
@@ -112,6 +113,9 @@ class FrameProperties {
                     && (message instanceof Join || message instanceof CommitToken)) {
                 // Without its trailer it is a frame of an older node.
                 assertThat(Frames.check(truncated)).isEqualTo(FrameFault.OLDER_NODE);
+            } else if (message instanceof DiskReceipt && length >= 49 && (length - 49) % 24 == 0) {
+                // It has fewer marks.
+                assertThat(Frames.check(truncated)).isNull();
             } else if (message instanceof Beacon beacon && length == unpaddedLengthOf(beacon)) {
                 // The padding is not needed to read it.
                 assertThat(Frames.check(truncated)).isNull();

@@ -15,6 +15,7 @@ import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Congestion;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -51,6 +52,7 @@ final class TotemMessages {
                 beacons(),
                 trials(),
                 receipts(),
+                diskReceipts(),
                 pieces(),
                 congestedTokens());
     }
@@ -141,6 +143,22 @@ final class TotemMessages {
     static Arbitrary<Receipt> receipts() {
         return Combinators.combine(nodes(), ringIds(), Arbitraries.integers(), Arbitraries.integers())
                 .as(Receipt::new);
+    }
+
+    static Arbitrary<DiskReceipt> diskReceipts() {
+        final Arbitrary<DiskReceipt.Mark> marks = Combinators.combine(
+                        Combinators.combine(nodes(), Arbitraries.integers(), Arbitraries.longs())
+                                .as(DiskReceipt.Round::new),
+                        Arbitraries.longs())
+                .as(DiskReceipt.Mark::new);
+        return Combinators.combine(
+                        nodes(),
+                        ringIds(),
+                        Arbitraries.longs(),
+                        Arbitraries.longs(),
+                        Arbitraries.longs(),
+                        marks.list().ofMaxSize(DiskReceipt.MARKS_MAX))
+                .as(DiskReceipt::new);
     }
 
     static Arbitrary<TokenHoldCancel> holdCancels() {

@@ -98,12 +98,16 @@ public final class LeaseStart {
         return startNs;
     }
 
+    /** Whether the last primary ring has all nodes that its cluster has ever had. */
+    public boolean isNobodyAbsent(final PrimaryRule rule) {
+        return !mayHaveFormerNodes && rule.nodes().plus(listed).isSubsetOf(members);
+    }
+
     /** By these times of the members, when each majority has one that has forgotten nothing that still matters. */
     public long promisesKnownNs(final PrimaryRule rule, final Map<NodeId, Long> forgottenUntilNs) {
-        final boolean isNobodyAbsent =
-                !mayHaveFormerNodes && rule.nodes().plus(listed).isSubsetOf(members);
+
         // Without a majority, fencing or an operator vouches for the absent nodes.
-        if (isNobodyAbsent || !rule.isMajority(members)) {
+        if (isNobodyAbsent(rule) || !rule.isMajority(members)) {
             return Long.MIN_VALUE;
         }
         NodeSet unknown = rule.nodes().minus(steady);

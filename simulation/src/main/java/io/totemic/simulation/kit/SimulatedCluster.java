@@ -560,6 +560,12 @@ public final class SimulatedCluster {
         return run.view(NodeId.of(node));
     }
 
+    /** How many messages the actors of all nodes have handled so far. */
+    @InternalApi
+    public long handledMessages() {
+        return run.handledMessages();
+    }
+
     /** How many frames the network has carried so far. A frame to several nodes counts once for each. */
     public long carriedFrames() {
         return run.carriedFrames();

@@ -17,6 +17,7 @@ import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
@@ -76,6 +77,8 @@ final class ExampleFrames {
                         .build(),
                 new Forward(ONE, RING, 7, 1, 5, 1, true, data.payload()),
                 new Receipt(ONE, RING, 6, 5),
+                new DiskReceipt(
+                        ONE, RING, 5, 6, 4, List.of(new DiskReceipt.Mark(new DiskReceipt.Round(THREE, 7, 8), 9))),
                 new Pulse(ONE, 5, 6, new Pulse.Question(4, 900, 1000), Pulse.Suspects.NONE, List.of()),
                 new Pulse(
                         THREE,

@@ -91,6 +91,7 @@ public final class FuzzTargets {
         targets.put("ring-id-file", RingIdFileTarget::new);
         targets.put("state-directory", StateDirectoryTarget::new);
         targets.put("state-file", StateFileTarget::new);
+        targets.put("node-log", NodeLogTarget::new);
         targets.put("trace", TraceTarget::new);
         targets.put("recorder", RecordingTarget::new);
         targets.put("backup", BackupTarget::new);

@@ -107,6 +107,10 @@ final class Forwarder {
         return state == State.FORWARDING && stuckVisits > 2 && nowNs - stuckSinceNs >= Sequencer.REST_NS;
     }
 
+    boolean isAwaitingNumbers() {
+        return state == State.FORWARDING && !unnumbered.isEmpty();
+    }
+
     /** Whether forwards are left over from a reservation that has ended. */
     boolean needsToken() {
         return state == State.SETTLING || state == State.TAKING_BACK;

@@ -19,5 +19,7 @@ public enum HolderDeadline {
     /** Announce an idle ring. */
     MERGE_DETECT,
     /** No forward has told the other members that the last one is confirmed. */
-    CONFIRMATION
+    CONFIRMATION,
+    /** A forward may have been lost, and the sequencer of an idle ring would not send the token soon. */
+    FORWARD
 }

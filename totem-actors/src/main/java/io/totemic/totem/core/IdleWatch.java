@@ -10,10 +10,15 @@ import io.totemic.protocol.message.Congestion;
 /**
  * Counts visits without progress, and decides when a ring is idle enough for its token to be held: after
  * {@code seqno_unchanged_const} visits and 10 ms, because on a fast ring thirty rotations take less time than an
- * application needs to create a message.
+ * application needs to create a message. A ring of one node holds its token as soon as its frames are freed: that
+ * costs the next message nothing, and the token would otherwise take a whole core.
  */
 final class IdleWatch {
 
+    /** Frames are freed two rotations after they were sent. */
+    private static final int VISITS_ALONE = 3;
+
+    private final boolean isAlone;
     private int seqnoUnchangedConst;
     private int lastSeq;
     private int lastAru;
@@ -21,7 +26,8 @@ final class IdleWatch {
     private int unchangedVisits;
     private long unchangedSinceNs;
 
-    IdleWatch(final int seqnoUnchangedConst, final long nowNs) {
+    IdleWatch(final int seqnoUnchangedConst, final boolean isAlone, final long nowNs) {
+        this.isAlone = isAlone;
         this.seqnoUnchangedConst = seqnoUnchangedConst;
         unchangedSinceNs = nowNs;
     }
@@ -74,6 +80,9 @@ final class IdleWatch {
      * others.
      */
     boolean isIdle(final boolean isLastSender, final long nowNs) {
+        if (isAlone) {
+            return unchangedVisits >= VISITS_ALONE;
+        }
         return nowNs - unchangedSinceNs >= TotemSettings.IDLE_TIME_NS
                 && unchangedVisits >= (long) seqnoUnchangedConst + (isLastSender ? 1 : 0);
     }

@@ -6,6 +6,7 @@ package io.totemic.totem.core;
 
 import io.totemic.membership.core.RecoveryPlan;
 import io.totemic.membership.core.SealReport;
+import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.NodeId;
@@ -15,6 +16,7 @@ import io.totemic.protocol.RegularConfiguration;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SequenceNumbers;
 import io.totemic.protocol.TransitionalConfiguration;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Piece;
@@ -61,6 +63,8 @@ public final class RetransmitTracker {
     private RingFrames installed;
     private RingFrames recovering;
     private Receipts receipts;
+    private DiskReceipts disks;
+    private NodeSet diskWaiters = NodeSet.EMPTY;
     private NodeSet transitional = NodeSet.EMPTY;
     private boolean isSealed;
     private boolean wasReserved;
@@ -201,6 +205,41 @@ public final class RetransmitTracker {
         deliverInOrder(out);
     }
 
+    /** The disk of this node has reached this mark. {@link #onDiskMarksOver} follows the last of a series. */
+    public void onDiskMark(final RingId ringId, final DiskReceipt.Mark mark, final NodeSet waiters) {
+        if (ringId.equals(operatingRing())) {
+            disks.add(mark);
+            diskWaiters = diskWaiters.plus(waiters);
+        }
+    }
+
+    /** The marks of one sync share a receipt. */
+    public void onDiskMarksOver(final long nowNs, final Effects<TrackerEffect> out) {
+        if (mode == Mode.OPERATING) {
+            disks.sendTo(diskWaiters, nowNs, out);
+        }
+        diskWaiters = NodeSet.EMPTY;
+    }
+
+    /** A member says how far its disk has got. It repeats that if this node has yet to install the ring. */
+    public void onDiskReceipt(final DiskReceipt receipt, final long nowNs, final Effects<TrackerEffect> out) {
+        if (receipt.ringId().equals(operatingRing()) && disks.onReceipt(receipt, nowNs, out)) {
+            out.add(new TrackerEffect.ReportDisk(receipt));
+        }
+    }
+
+    /** When to call {@link #onDiskReceiptsDue}; {@code Deadlines.NONE} for never. */
+    public long diskReceiptsDueNs() {
+        return mode == Mode.OPERATING ? disks.dueNs() : Deadlines.NONE;
+    }
+
+    /** Sends the receipts for which nobody was known to wait, and repeats those that were lost. */
+    public void onDiskReceiptsDue(final long nowNs, final Effects<TrackerEffect> out) {
+        if (mode == Mode.OPERATING) {
+            disks.onTime(nowNs, out);
+        }
+    }
+
     /** The sequencer has dropped a forward. */
     public void onForwardDropped() {
         droppedFrames++;
@@ -316,6 +355,7 @@ public final class RetransmitTracker {
                 new RegularConfiguration(plan.ringId(), plan.members(), plan.joined(), plan.level())));
         installed = recovering;
         receipts = new Receipts(settings.self(), plan.members(), installed);
+        disks = new DiskReceipts(settings.self(), plan.ringId(), plan.members());
         recovering = null;
         isSealed = false;
         mode = Mode.OPERATING;

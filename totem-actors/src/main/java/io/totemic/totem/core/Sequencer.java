@@ -60,8 +60,9 @@ public final class Sequencer {
      *
      * @param token as this node has passed it on, with the reservation
      * @param restNs how long the token rests in each rotation
+     * @param idleRestNs the same on a ring that {@linkplain RestWatch is idle}
      */
-    public record Grant(OrfToken token, NodeSet members, long restNs) {}
+    public record Grant(OrfToken token, NodeSet members, long restNs, long idleRestNs) {}
 
     private final NodeId self;
     private final Deque<Forward> waiting = new ArrayDeque<>();
@@ -70,6 +71,8 @@ public final class Sequencer {
     private SequencerWindow window;
     private OrfToken token;
     private long restsUntilNs;
+    private RestWatch rests;
+    private long restBeganNs;
     private int returns;
     private int seq;
     private int confirmedSeq;
@@ -95,6 +98,7 @@ public final class Sequencer {
         accepted = new int[grant.members.size()];
         waitingBytes = new int[grant.members.size()];
         returns = 0;
+        rests = new RestWatch();
     }
 
     /** Forwards of any members, this one included. Those that arrive together share a frame. */
@@ -150,6 +154,7 @@ public final class Sequencer {
             return;
         }
         token = returned;
+        final boolean isIdle = rests.onToken(token.seq()) > RestWatch.VISITS;
         window.onToken(token.aru());
         number(out);
         if (returns <= RETURNS_WITHOUT_REST && !SequenceNumbers.isBefore(token.aru(), grant.token.seq())) {
@@ -161,7 +166,8 @@ public final class Sequencer {
             passToken(out);
         } else {
             state = State.TOKEN_RESTING;
-            restsUntilNs = nowNs + grant.restNs;
+            restBeganNs = nowNs;
+            restsUntilNs = nowNs + (isIdle && token.seq() == seq ? grant.idleRestNs : grant.restNs);
         }
     }
 
@@ -208,6 +214,8 @@ public final class Sequencer {
         }
         if (!frames.isEmpty()) {
             out.add(new SequencerEffect.PassFrames(frames));
+            // Only the token repairs a lost frame or receipt.
+            restsUntilNs = Math.min(restsUntilNs, restBeganNs + grant.restNs);
         }
     }
 

@@ -81,7 +81,7 @@ public final class TokenHolder {
             isRepresentative = plan.ringId().representative().equals(settings.self());
             flowControl = new FlowControl(
                     settings.flow().windowSizeMessages(), settings.flow().maxMessages());
-            idleWatch = new IdleWatch(settings.loss().seqnoUnchangedConst(), nowNs);
+            idleWatch = new IdleWatch(settings.loss().seqnoUnchangedConst(), size == 1, nowNs);
             isLastSender = isRepresentative;
             lastOriginatedSeq = settings.initialSeq();
             aruWatch = new AruWatch(settings, nowNs);
@@ -123,6 +123,10 @@ public final class TokenHolder {
     TotemSettings settings;
     final SendQueue sendQueue;
     final Forwarder forwarder;
+
+    /** Outlives the rings, so that the first call on a new one finds a sequencer. */
+    final ReservationPolicy reservations = new ReservationPolicy();
+
     final Deadlines<HolderDeadline> deadlines = new Deadlines<>(HolderDeadline.class);
     private final StallWatch stalls = new StallWatch();
     Ring ring;
@@ -186,7 +190,14 @@ public final class TokenHolder {
     public void onProgress(final ForwardProgress progress, final long nowNs, final Effects<HolderEffect> out) {
         if (ring != null) {
             ring.sequencing.onProgress(progress, nowNs);
-            ring.sequencing.forward(out);
+            ring.sequencing.forward(nowNs, out);
+        }
+    }
+
+    /** The tracker has measured the ways to the members of this ring. */
+    public void onDistances(final Distances distances) {
+        if (ring != null) {
+            ring.sequencing.onDistances(distances);
         }
     }
 
@@ -317,6 +328,11 @@ public final class TokenHolder {
                 }
                 case TOKEN_HOLD -> releaseToken(nowNs, out);
                 case CONFIRMATION -> ring.sequencing.onConfirmationDue(out);
+                case FORWARD -> {
+                    if (ring.sequencing.onForwardDue(nowNs)) {
+                        recallToken(nowNs, out);
+                    }
+                }
                 case TOKEN_RETRANSMIT -> {
                     if (savedToken != null) {
                         sendToken(savedToken, nowNs, out);
@@ -472,8 +488,14 @@ public final class TokenHolder {
 
     /** The token is reserved: forwards what the sequencer can number, and asks for the token if the rest needs it. */
     private void forward(final long nowNs, final Effects<HolderEffect> out) {
-        ring.sequencing.forward(out);
-        if (ring.isTokenAskedFor || !ring.sequencing.needsToken()) {
+        ring.sequencing.forward(nowNs, out);
+        if (ring.sequencing.needsToken()) {
+            recallToken(nowNs, out);
+        }
+    }
+
+    private void recallToken(final long nowNs, final Effects<HolderEffect> out) {
+        if (ring.isTokenAskedFor) {
             return;
         }
         ring.isTokenAskedFor = true;

@@ -106,8 +106,10 @@ final class TokenVisit {
         // Our new frames do not cross the network: we have everything up to them if we had everything before them.
         final int myAru = arrival.trackerAru() == token.seq() ? seq : arrival.trackerAru();
         draft.sender(settings.self()).seq(seq).vetoHops(vetoHops);
-        final boolean reserves =
-                vetoHops == 0 && !originated.isEmpty() && isUndisturbed() && ring.sequencing.reserves(arrival, nowNs);
+        final boolean reserves = vetoHops == 0
+                && !token.isReserved()
+                && isUndisturbed()
+                && ring.sequencing.reserves(arrival, !originated.isEmpty(), nowNs);
         if (reserves) {
             draft.reservation(ring.sequencing.reservationOf(draft.build()));
         }
@@ -133,7 +135,7 @@ final class TokenVisit {
         if (reserves) {
             ring.sequencing.onReserved(next, arrival.released(), nowNs, out);
         }
-        ring.sequencing.forward(out);
+        ring.sequencing.forward(nowNs, out);
         if (hasFailedToReceive) {
             // After numbering: the messages have left the send queue, and are delivered with the last ones of this
             // ring.

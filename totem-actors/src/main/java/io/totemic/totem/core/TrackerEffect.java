@@ -10,6 +10,7 @@ import io.totemic.protocol.Configuration;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
@@ -32,6 +33,15 @@ public sealed interface TrackerEffect {
         void sendNumbered(SendNumbered effect);
 
         void sendReceipt(SendReceipt effect);
+
+        /** See {@link SendDiskReceipt}. */
+        void sendDiskReceipt(SendDiskReceipt effect);
+
+        /** See {@link ReportDistances}. */
+        void reportDistances(ReportDistances effect);
+
+        /** See {@link ReportDisk}. */
+        void reportDisk(ReportDisk effect);
 
         void reportProgress(ReportProgress effect);
 
@@ -209,6 +219,30 @@ public sealed interface TrackerEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.sendNumbered(this);
+        }
+    }
+
+    /** Tell another member how far the disk of this node has got. */
+    record SendDiskReceipt(NodeId target, DiskReceipt receipt) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendDiskReceipt(this);
+        }
+    }
+
+    /** Tell the holder which members of the operating ring are far away. */
+    record ReportDistances(Distances distances) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.reportDistances(this);
+        }
+    }
+
+    /** Tell the replicas how far the disk of another member has got. */
+    record ReportDisk(DiskReceipt receipt) implements TrackerEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.reportDisk(this);
         }
     }
 

@@ -12,6 +12,7 @@ import io.totemic.protocol.codec.FrameCodec;
 import io.totemic.protocol.codec.KnownIds;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -225,6 +226,10 @@ public final class FrameAdapter implements LoopDuty {
         if (message instanceof Receipt receipt) {
             tracker.tell(new TrackerCommand.ReceiptReceived(receipt));
             sequencer.tell(new SequencerCommand.ReceiptReceived(receipt));
+            return;
+        }
+        if (message instanceof DiskReceipt receipt) {
+            tracker.tell(new TrackerCommand.DiskReceiptReceived(receipt));
             return;
         }
         // Data frames go first, because the link received them first.

@@ -16,6 +16,7 @@ import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
+import io.totemic.protocol.message.DiskReceipt;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Join;
@@ -120,6 +121,11 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         final int length = sealed(FrameStreams.CONTROL, receipt, EnvelopeCodec.EVERYBODY);
         targets.forEach(target -> links.sendControl(target, buffer, 0, length));
         links.flush();
+    }
+
+    @Override
+    public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt) {
+        sendControl(target, receipt);
     }
 
     @Override

@@ -12,7 +12,7 @@ final class IdleWatchTest {
 
     @Test
     void shouldBeIdleAfterTheVisitsAndTheTime() {
-        final IdleWatch watch = new IdleWatch(2, 0);
+        final IdleWatch watch = new IdleWatch(2, false, 0);
         for (int visit = 0; visit < 3; visit++) {
             assertThat(watch.isIdle(true, TotemSettings.IDLE_TIME_NS)).isFalse();
             watch.onToken(0, 0, true, 1);
@@ -25,7 +25,7 @@ final class IdleWatchTest {
     /** A node that is still receiving missing frames must not wait for a held token. */
     @Test
     void shouldNotBeIdleWhileSomebodyCatchesUp() {
-        final IdleWatch watch = new IdleWatch(2, 0);
+        final IdleWatch watch = new IdleWatch(2, false, 0);
         for (int aru = 1; aru < 100; aru++) {
             watch.onToken(100, aru, true, aru * TotemSettings.IDLE_TIME_NS);
             assertThat(watch.isIdle(true, aru * TotemSettings.IDLE_TIME_NS)).isFalse();
@@ -35,7 +35,7 @@ final class IdleWatchTest {
     /** The extra visit of the holder must not make the number of visits overflow. */
     @Test
     void shouldNeverBeIdleWithTheLargestNumberOfVisits() {
-        final IdleWatch watch = new IdleWatch(Integer.MAX_VALUE, 0);
+        final IdleWatch watch = new IdleWatch(Integer.MAX_VALUE, false, 0);
         for (int visit = 0; visit < 100; visit++) {
             watch.onToken(0, 0, true, 1);
         }

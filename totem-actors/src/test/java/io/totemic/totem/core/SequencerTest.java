@@ -36,7 +36,8 @@ final class SequencerTest {
 
     @BeforeEach
     void grant() {
-        sequencer.onGrant(new Sequencer.Grant(token(10).build(), nodes(1, 2, 3), Sequencer.REST_NS));
+        sequencer.onGrant(
+                new Sequencer.Grant(token(10).build(), nodes(1, 2, 3), Sequencer.REST_NS, 9 * Sequencer.REST_NS));
     }
 
     @Test

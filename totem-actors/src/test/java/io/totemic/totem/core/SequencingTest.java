@@ -20,15 +20,40 @@ final class SequencingTest {
     private final HolderDriver node = HolderDriver.pastVetoes(2);
 
     @Test
-    void shouldReserveTheTokenAfterARowOfCallsAndResignAfterAPause() {
+    void shouldReserveTheTokenAfterARowOfCallsAndResignOnlyForABusyWriter() {
         callInARow(node);
+
         assertThat(node.visit(node.token(0))).endsWith("grant");
         assertThat(node.submit(Purpose.CALL)).startsWith("forward 1 to 2");
-
         node.nowNs += ReservationPolicy.PAUSE_NS + 1;
         node.visit(node.token(2).reservation(node.sent().reservation()));
-
+        assertThat(node.sent().vetoHops()).isZero();
+        node.visit(node.token(2 + ReservationPolicy.BUSY_FRAMES)
+                .reservation(node.sent().reservation()));
         assertThat(node.sent().vetoHops()).isEqualTo(3);
+    }
+
+    @Test
+    void shouldReserveTheTokenOfAQuietRingOnlyIfItHasEverMadeACall() {
+        node.visit(node.token(0));
+        node.nowNs += ReservationPolicy.PAUSE_NS;
+        assertThat(node.visit(node.token(0))).doesNotContain("grant");
+
+        node.submit(Purpose.CALL);
+        assertThat(node.visit(node.token(1))).contains("multicast 2").doesNotContain("grant");
+        node.visit(node.token(2));
+        node.nowNs += ReservationPolicy.PAUSE_NS;
+        assertThat(node.visit(node.token(2))).endsWith("grant");
+    }
+
+    @Test
+    void shouldAskForTheHeldTokenIfAForwardIsLost() {
+        for (int visit = 0; visit <= RestWatch.VISITS; visit++) {
+            visitReserved(0);
+        }
+        node.submit(Purpose.CALL);
+
+        assertThat(node.after(Sequencer.REST_NS + 1_000_000)).contains("hold cancel on " + HolderDriver.RING);
     }
 
     @Test

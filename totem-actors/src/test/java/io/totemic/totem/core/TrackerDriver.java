@@ -167,6 +167,21 @@ final class TrackerDriver {
         final String[] words = new String[1];
         effect.applyTo(new TrackerEffect.Handler() {
             @Override
+            public void reportDistances(final TrackerEffect.ReportDistances reported) {
+                throw new AssertionError("no disk has reported " + reported);
+            }
+
+            @Override
+            public void sendDiskReceipt(final TrackerEffect.SendDiskReceipt sent) {
+                throw new AssertionError("no disk has reported " + sent);
+            }
+
+            @Override
+            public void reportDisk(final TrackerEffect.ReportDisk reported) {
+                throw new AssertionError("no disk has reported " + reported);
+            }
+
+            @Override
             public void reportSlowReceiver(final TrackerEffect.ReportSlowReceiver effect) {
                 words[0] = "slow " + effect.node() + " by " + effect.framesBehind();
             }

@@ -24,6 +24,7 @@ final class EarlierLeases {
     private final LeaseStart start = new LeaseStart();
     private SortedMap<NodeId, Terms> terms = new TreeMap<>();
     private long synchronisedNs;
+    private boolean isFirst;
     private long takeoverNs = LeaseTerm.PAST_NS;
 
     void onLeft(final NodeSet left, final long nowNs) {
@@ -43,6 +44,13 @@ final class EarlierLeases {
     long onPrimary(final QuorumStatus status, final PrimaryRule rule, final long assumedNs, final long nowNs) {
         final long startNs =
                 start.onPrimary(status, rule, endsNs(status.members(), Terms::forgottenNs, assumedNs), nowNs);
+        isFirst = start.isNobodyAbsent(rule)
+                && terms.size() == status.members().size()
+                && terms.values().stream().allMatch(Terms::isUnused);
+        if (isFirst) {
+            takeoverNs = LeaseTerm.PAST_NS;
+            return startNs;
+        }
         terms.values().forEach(each -> delayTakeover(synchronisedNs + each.takeoverNs()));
         // This ring takes the locks from absent nodes. If they return, their holders still need their time.
         delayTakeover(start.promisesKnownNs(rule, endsNs(status.members(), Terms::forgottenHoldersNs, assumedNs)));
@@ -61,6 +69,11 @@ final class EarlierLeases {
 
     void delayTakeover(final long untilNs) {
         takeoverNs = Math.max(takeoverNs, untilNs);
+    }
+
+    /** Whether the last primary ring is the first that its cluster has had, so that nobody has held a lock before. */
+    boolean isFirst() {
+        return isFirst;
     }
 
     /** When all holders that earlier rings have lost will have stopped. */

@@ -121,6 +121,10 @@ public final class Lease {
     private long firstEchoesDueNs = LeaseTerm.PAST_NS;
     private boolean isInForce;
     private boolean hasEnded;
+
+    /** Whether this is the first process of its node, and has been on no primary ring. */
+    private boolean isUnused;
+
     private LeaseValue.Basis basis = LeaseValue.NONE.basis();
 
     /**
@@ -139,6 +143,7 @@ public final class Lease {
         this.lifeOf = lifeOf;
         wanted = settings;
         startedNs = nowNs;
+        isUnused = storedNs == 0;
         longest = new LongestPromise(storedNs, settings.consensusNs(), nowNs);
         ofClients = new ClientLeases(settings.clientLeaseNs(), storedForClientsNs, nowNs);
         // The file may have been lost.
@@ -288,7 +293,9 @@ public final class Lease {
         final LeaseTerm.Takeover takeover = new LeaseTerm.Takeover(
                 earlier.takeoverNs(),
                 isWatching() ? silenceNs + marginNs() : 0,
-                ofClients.onPrimary(earlier.terms(), rule));
+                ofClients.onPrimary(earlier.terms(), rule),
+                earlier.isFirst());
+        isUnused = false;
         rebase(installed.ringId(), startNs, Optional.of(takeover), rule);
         final boolean isNew = !restsOnInstalledRing();
         primary = new PrimaryRing(installed.ringId(), status.members(), rule, isMajorityEnough);
@@ -405,7 +412,8 @@ public final class Lease {
                 stoppedNs - nowNs,
                 ofClients.promisedNs(),
                 ofClients.waitNs(nowNs),
-                seniority);
+                seniority,
+                isUnused);
         out.add(new LeaseEffect.Contribute(installed.ringId(), own.before(ownVotes)));
     }
 

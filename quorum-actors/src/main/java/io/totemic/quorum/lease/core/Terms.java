@@ -4,6 +4,8 @@
  */
 package io.totemic.quorum.lease.core;
 
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.message.Pulse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -23,6 +25,7 @@ import java.util.Optional;
  * @param takeoverNs for how long holders on lost nodes may still act
  * @param clientLeaseNs the longest lease of a client for which it will wait, even after a restart
  * @param clientWaitNs the longest such lease that may rely on it now
+ * @param isUnused whether its node has never been on a primary ring. Release 0.6 does not send this field
  */
 public record Terms(
         long silenceNs,
@@ -33,9 +36,13 @@ public record Terms(
         long takeoverNs,
         long clientLeaseNs,
         long clientWaitNs,
-        Seniority seniority) {
+        Seniority seniority,
+        boolean isUnused) {
 
-    private static final int BYTES = 1 + 10 * Long.BYTES;
+    private static final int BYTES = 1 + 11 * Long.BYTES;
+
+    @MixedWith(Level.V0_6)
+    private static final int LEAST_BYTES = BYTES - Long.BYTES;
 
     /** These terms, followed by the rest of a contribution. */
     public byte[] before(final byte[] votes) {
@@ -52,6 +59,7 @@ public record Terms(
                 .putLong(clientWaitNs)
                 .putLong(seniority.ringSeq())
                 .putLong(seniority.waitedNs())
+                .putLong(isUnused ? 1 : 0)
                 .put(votes)
                 .array();
     }
@@ -72,7 +80,8 @@ public record Terms(
                 time(buffer),
                 time(buffer),
                 time(buffer),
-                new Seniority(buffer.getLong(), time(buffer))));
+                new Seniority(buffer.getLong(), time(buffer)),
+                buffer.remaining() >= Long.BYTES && buffer.getLong() == 1));
     }
 
     /** What follows the terms in a contribution; nothing if it is malformed. */
@@ -91,7 +100,7 @@ public record Terms(
 
     private static int lengthIn(final byte[] contribution) {
         final int length = contribution.length == 0 ? 0 : Byte.toUnsignedInt(contribution[0]);
-        return length >= BYTES && length <= contribution.length ? length : 0;
+        return length >= LEAST_BYTES && length <= contribution.length ? length : 0;
     }
 
     private static long time(final ByteBuffer buffer) {

@@ -25,7 +25,7 @@ final class ClientLeasesTest {
     private static Map<NodeId, Terms> ring(final long... leasesNs) {
         final Map<NodeId, Terms> terms = new TreeMap<>();
         for (final long ns : leasesNs) {
-            terms.put(NodeId.of(terms.size() + 1), new Terms(0, 0, 0, 0, 0, 0, ns, ns, Seniority.NONE));
+            terms.put(NodeId.of(terms.size() + 1), new Terms(0, 0, 0, 0, 0, 0, ns, ns, Seniority.NONE, false));
         }
         return terms;
     }

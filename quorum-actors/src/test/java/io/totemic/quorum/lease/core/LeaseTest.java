@@ -153,7 +153,17 @@ class LeaseTest {
             final long silenceNs = withoutSilence.contains(member) ? 0 : settings.silenceNs();
             contributions.put(
                     member,
-                    new Terms(silenceNs, settings.patienceNs(), settings.noticeNs(), 0, 0, 0, 0, 0, Seniority.NONE)
+                    new Terms(
+                                    silenceNs,
+                                    settings.patienceNs(),
+                                    settings.noticeNs(),
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    0,
+                                    Seniority.NONE,
+                                    false)
                             .before(new byte[0]));
         }
         lease.onSynchronised(contributions, nowNs);

@@ -18,8 +18,8 @@ final class TermsProperties {
     @Property(seed = "1")
     void shouldReadWhatWasWritten(
             @ForAll @LongRange(max = Pulse.TIME_MAX_NS) final long ns, @ForAll final byte[] votes) {
-        final Terms terms =
-                new Terms(ns, ns / 2, ns / 3, ns / 4, ns / 5, ns / 6, ns / 7, ns / 8, new Seniority(-ns, ns / 9));
+        final Terms terms = new Terms(
+                ns, ns / 2, ns / 3, ns / 4, ns / 5, ns / 6, ns / 7, ns / 8, new Seniority(-ns, ns / 9), ns % 2 == 0);
 
         assertThat(Terms.of(terms.before(votes))).contains(terms);
         assertThat(Terms.votesOf(terms.before(votes))).isEqualTo(votes);

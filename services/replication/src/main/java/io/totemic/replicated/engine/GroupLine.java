@@ -7,6 +7,8 @@ package io.totemic.replicated.engine;
 import io.totemic.ByteGroup;
 import io.totemic.protocol.Dispatch;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendOptions;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
@@ -25,6 +27,7 @@ final class GroupLine<S, C, R> {
     /** Each acknowledgement wakes the ring loop. */
     private static final int CONSUMED_AT_ONCE = 16;
 
+    @MixedWith(Level.V0_6)
     private static final Dispatch REPORT = new Dispatch(Dispatch.Purpose.REPORT, 0);
 
     final Acceptance acceptance;
@@ -35,6 +38,7 @@ final class GroupLine<S, C, R> {
     private final int windowBytes;
     private long consumedBytes;
     private int consumedEvents;
+    private boolean isUrged;
 
     GroupLine(
             final ActorContext<Command<S, C, R>> context,
@@ -51,6 +55,11 @@ final class GroupLine<S, C, R> {
         acceptance = new Acceptance(result -> self.tell(new Sent<>(result)));
     }
 
+    /** Other nodes wait for the next requests. */
+    void urge() {
+        isUrged = true;
+    }
+
     void multicast(final ReplicaMessage message, final Confirmation confirmation) {
         if (!(message instanceof ReplicaMessage.Requests requests)) {
             send(message, message.guarantee(), message instanceof ReplicaMessage.Stored ? REPORT : Dispatch.ORDINARY);
@@ -60,7 +69,8 @@ final class GroupLine<S, C, R> {
         final boolean awaitsDisks = isByDisks && !requests.entries().stream().allMatch(Entry::isRead);
         // No disk reports a read, so only acknowledgements show that a majority is still on this ring.
         final boolean isAgreed = isByDisks && requests.entries().stream().noneMatch(Entry::isRead);
-        final boolean isUrgent = awaitsDisks || usage == Usage.GENERAL || usage == Usage.LEASED_READS;
+        final boolean isUrgent = isUrged || awaitsDisks || usage == Usage.GENERAL || usage == Usage.LEASED_READS;
+        isUrged = false;
         final int mayLack = isByDisks || usage == Usage.MAJORITY_CALLS ? confirmation.mayLack() : 0;
         send(
                 message,

@@ -7,6 +7,7 @@ package io.totemic.replicated.engine;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
+import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import java.util.Optional;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param otherAbsences how often another replica has begun to stand aside
  * @param replacements how often its state has been replaced by one that may not continue it
  * @param limitBytes the limit that is stored with the state; 0 if there is none
+ * @param firstPlace where this replica began the state with all members, none of which had had one; or nowhere
  */
 public record Observation<S>(
         ReplicatedStateMachine.View<S> view,
@@ -31,11 +33,12 @@ public record Observation<S>(
         long ownAbsences,
         long otherAbsences,
         long replacements,
-        long limitBytes) {
+        long limitBytes,
+        Place firstPlace) {
 
     <T> Observation<T> with(final T state, final long storedLimit) {
         final var shown = new ReplicatedStateMachine.View<>(state, view.place(), view.role(), view.ring(), view.self());
         return new Observation<>(
-                shown, isLost, isNew, ended, level, ownAbsences, otherAbsences, replacements, storedLimit);
+                shown, isLost, isNew, ended, level, ownAbsences, otherAbsences, replacements, storedLimit, firstPlace);
     }
 }

@@ -54,7 +54,6 @@ import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.ReplicaCommand;
 import io.totemic.storage.LifeStore;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +74,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final TimerScheduler<Command<S, C, R>> timers;
     private final ByteGroup group;
     private final GroupLine<S, C, R> line;
+    private final DiskLine disks;
     private final LeasedReads<S, C, R> reads;
     private final Usage usage;
     private final QuorumLease lease;
@@ -189,10 +189,26 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         recovery = new ForcedRecovery(services, core);
         openers = new AwaitedOpeners<>(context.getSelf(), timers, resources.node(), group.name(), settings.replicas());
         report = new ReplicaReport(group.name(), core, reasons, resources, openers);
-        log = loaded == null ? null : new StateLog<>(resources.turn(), group, settings, memory, loaded.path());
+
         clients = new Clients<>(loaded == null ? machine.initialState() : loaded.state(), core.version(), client);
         final ActorRef<Command<S, C, R>> self = context.getSelf();
         ticks = new Ticks<>(timers, services, core);
+        log = loaded == null
+                ? null
+                : new StateLog<>(
+                        resources.turn(),
+                        group,
+                        settings,
+                        memory,
+                        loaded.path(),
+                        ticks.file,
+                        written -> self.tell(new FileWritten<>(written)));
+        disks = new DiskLine(
+                group.self().node(),
+                services.disks(),
+                core,
+                usage,
+                () -> self.tell(new ReplicaSignal.DisksAdvanced<>()));
         lives = new LifeNotes<>(self, timers, services.resources().lives(), group.name(), ticks.life);
         snapshots = new Snapshots<>(
                 settings,
@@ -236,6 +252,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         clients.end("the replica has stopped");
         clients.sendReplies();
         watchdog.close();
+        disks.close();
         lives.close();
         recovery.end(false);
         user.close();
@@ -251,6 +268,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             watchdog.onStep();
             if (ended.isEmpty() && line.acceptance.take()) {
                 core.onSendResult(SendResult.Accepted.INSTANCE, effects);
+            }
+            if (message instanceof ReplicaSignal.CallInOrder<S, C, R> call && call.isUrgent()) {
+                line.urge();
             }
             admission.checkLocks();
             admission.on(message);
@@ -325,7 +345,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     }
 
     private void onInput(final Command<S, C, R> message) {
-        if (message instanceof Gathered<S, C, R>) {
+        if (log != null) {
+            log.look();
+        }
+        if (message instanceof ReplicaSignal.DisksAdvanced<S, C, R>) {
+            disks.passOn(effects);
+        } else if (message instanceof Gathered<S, C, R>) {
             core.onGathered(effects);
         } else if (message instanceof Destroy<S, C, R> destroy) {
             core.onDestroy(effects).ifPresent(destroy.refusal());
@@ -357,7 +382,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         } else if (message instanceof TickDue<S, C, R>) {
             ticks.onDue(lease.nowNs(), effects);
         } else if (message instanceof FileWritten<S, C, R> written) {
-            onFileWritten(written.written(), written.failure());
+            onFileWritten(written.written());
         } else if (message instanceof SnapshotStep<S, C, R> step && step.owner().equals(snapshots)) {
             onSnapshotStep(step.outcome());
         } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
@@ -413,18 +438,13 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         }
     }
 
-    private void onFileWritten(final StateLog.Written written, final Throwable failure) {
-        ticks.file.end(failure != null);
-        if (failure == null) {
-            log.onWritten(written);
-            core.onStateBytes(written.snapshotBytes());
-            core.onStored(written.version(), effects);
-        } else if (failure instanceof IOException refused) {
-            log.onFailed(refused);
+    private void onFileWritten(final StateLog.Written written) {
+        if (log.onWritten(written)) {
             timers.startSingleTimer(new WriteAgain<>(), StateLog.WRITTEN_AGAIN_AFTER);
         } else {
-            throw new IllegalStateException("the state of " + group.name() + " cannot be stored", failure);
+            core.onStateBytes(log.snapshotBytes());
         }
+        log.look();
         report.onWriteOver(log.trouble());
     }
 
@@ -508,10 +528,12 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                         core.ownAbsences(),
                         core.otherAbsences(),
                         local.replacements(),
-                        0));
+                        0,
+                        core.rounds().firstPlace()));
     }
 
     private void applyEffects() {
+        disks.follow();
         effects.drainTo(effect -> effect.applyTo(this));
         if (local.isReplayDue()) {
             local.runReplay(core, lease::nowNs, resources.services().replicaDeadline(), effects);
@@ -530,8 +552,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             line.acknowledge();
         }
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
-            ticks.file.begin();
-            getContext().pipeToSelf(log.write(local.state()), FileWritten::new);
+            // While a snapshot is decoded, the file still gets the state from before the round.
+            log.write(
+                    local.state(),
+                    core.level().sharesOneLog(),
+                    local.isDecoding() ? () -> {} : disks.reportOf(log.version()));
         }
         if (core.hasMoreToSend()) {
             line.acceptance.await();

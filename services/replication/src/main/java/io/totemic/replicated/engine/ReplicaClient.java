@@ -504,6 +504,7 @@ public final class ReplicaClient<S, C, R> {
             return true;
         }
         boolean hasCredit = true;
+        boolean isUrgent = false;
         final ScopeCheck scopes = new ScopeCheck();
         final Map<Long, Answer<R>> unsendable = new TreeMap<>();
         final long firstOpen = calls.firstKey();
@@ -532,6 +533,7 @@ public final class ReplicaClient<S, C, R> {
             sentUpTo = next.getKey();
             inFlight++;
             call.bytesInFlight = wanted;
+            isUrgent |= call.request.isUrgent();
             commands.add(new CallInOrder.Item<>(
                     sentUpTo,
                     call.attempt(name, sentUpTo, firstOpen, latest),
@@ -541,7 +543,7 @@ public final class ReplicaClient<S, C, R> {
             isSeriesOver = call.isProvisional();
         }
         if (!commands.isEmpty()) {
-            replica.tell(new CallInOrder<>(series, commands));
+            replica.tell(new CallInOrder<>(series, commands, isUrgent));
         }
         unsendable.forEach((number, answer) -> giveUp(number, answer, answer));
         return hasCredit;

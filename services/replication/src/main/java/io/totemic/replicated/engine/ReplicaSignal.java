@@ -35,7 +35,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<S, C, R> {
 
     /** Commands of the {@link ReplicaClient}. */
-    record CallInOrder<S, C, R>(long series, List<Item<C>> commands) implements ReplicaSignal<S, C, R> {
+    record CallInOrder<S, C, R>(long series, List<Item<C>> commands, boolean isUrgent)
+            implements ReplicaSignal<S, C, R> {
         /** A command with the number of its call, and the locks that it was taken under. */
         record Item<C>(long call, C command, LockScope scope, Optional<Spacers<C>> spacers, boolean isWrite) {}
     }
@@ -85,7 +86,10 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
 
     record FileDue<S, C, R>(RecordFiles.Turn turn) implements ReplicaSignal<S, C, R> {}
 
-    record FileWritten<S, C, R>(StateLog.Written written, Throwable failure) implements ReplicaSignal<S, C, R> {}
+    record FileWritten<S, C, R>(StateLog.Written written) implements ReplicaSignal<S, C, R> {}
+
+    /** The disks may have enough to confirm more. */
+    record DisksAdvanced<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements ReplicaSignal<S, C, R> {}
 

@@ -64,6 +64,11 @@ public interface Request<S, C, R> {
         return Optional.empty();
     }
 
+    /** Whether other nodes wait for this command, although they do not for all commands of its state. */
+    default boolean isUrgent() {
+        return false;
+    }
+
     /** Whether the command is not to be sent yet, and later ones wait for it. */
     default boolean isHeld() {
         return false;

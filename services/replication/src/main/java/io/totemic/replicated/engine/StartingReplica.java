@@ -135,10 +135,7 @@ final class StartingReplica<S, C, R> {
         }
 
         private static CompletionStage<Done> delete(final RecordFiles.Turn of) {
-            return of.submit(file -> {
-                file.delete();
-                return Done.getInstance();
-            });
+            return of.delete().thenApply(deleted -> Done.getInstance());
         }
 
         void close() {
@@ -382,6 +379,7 @@ final class StartingReplica<S, C, R> {
         } else if (message instanceof OfNode<S, C, R> ofNode) {
             onNode(ofNode.command());
         } else if (message instanceof FileWritten<S, C, R>
+                || message instanceof ReplicaSignal.DisksAdvanced<S, C, R>
                 || message instanceof Sent<S, C, R>
                 || message instanceof LifeStored<S, C, R>
                 || message instanceof QuorumChanged<S, C, R>) {
@@ -445,7 +443,7 @@ final class StartingReplica<S, C, R> {
         resources.kept().ifPresent(Keeping.Note::onRead);
         resources.registration().stuck(refusal);
         final Optional<ServiceEnd> ended = Optional.of(ServiceEnd.Kind.FAILED.because(refusal));
-        client.show(new Observation<>(emptyView(), false, false, ended, Level.V0_6, 0, 0, 0, 0));
+        client.show(new Observation<>(emptyView(), false, false, ended, Level.V0_6, 0, 0, 0, 0, Place.NONE));
         client.flush();
         return early.unstash(behavior(), early.size(), message -> message);
     }

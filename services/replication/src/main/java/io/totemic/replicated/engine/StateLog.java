@@ -17,16 +17,18 @@ import io.totemic.replicated.engine.core.StateLabel;
 import io.totemic.replicated.engine.core.Version;
 import io.totemic.storage.RecordFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Keeps the file of a durable replica up to date. One write is under way at a time, and the entries that are applied
- * meanwhile go into the next one together. At first, and when the entries outgrow the state, a snapshot replaces the
- * file; so a slow disk falls behind, but does not fill the memory.
+ * Keeps the file of a durable replica up to date. The entries of each step are appended at once, and the replica does
+ * not wake when they are synced. At first, and when the entries outgrow the state, a snapshot replaces the file; so a
+ * slow disk falls behind, but does not fill the memory.
  *
  * <pre>
  * record 1   a {@link StateLabel}
@@ -49,14 +51,28 @@ final class StateLog<S> {
     private static final String SUPERSEDED = ".superseded";
 
     /** About the memory that a waiting entry needs beside its bytes. */
-    private static final int ENTRY_BYTES = 24;
+    private static final int ENTRY_BYTES = 64;
 
     /** Beyond this, or if the node is short of memory, a snapshot is written instead of the entries that wait. */
     private static final int WAITING_BYTES_MAX = 64 * 1024 * 1024;
 
-    /** The state of this version is on disk, in a file with a snapshot of that length. */
-    record Written(Version version, long snapshotBytes) {}
+    /** Beyond this, entries wait here, where a snapshot can still take their place. */
+    private static final int UNDER_WAY_BYTES_MAX = 256 * 1024;
 
+    /** About the memory that an append needs beside its entries. */
+    private static final int APPEND_BYTES = 256;
+
+    /**
+     * A write is over for which the replica has waited, or which has failed.
+     *
+     * @param file counts the snapshots that had been begun, including this write
+     * @param snapshotBytes the length of the snapshot; -1 for entries
+     * @param failure null if there is none
+     */
+    record Written(long file, long snapshotBytes, Throwable failure) {}
+
+    private final Consumer<Written> wake;
+    private final Ticks.Work work;
     private final RecordFiles.Turn turn;
     private final String group;
     private final NodeId node;
@@ -64,16 +80,20 @@ final class StateLog<S> {
     private final ReplicaMemory<S> memory;
     private final long logBytes;
     private final long stagger;
-    private List<byte[]> waiting = new ArrayList<>();
+    private List<LogEntry> waiting = new ArrayList<>();
     private long waitingBytes;
-    private long underWayBytes;
+    // The memory of all appends so far, and of those that are over. The disk's threads raise the second.
+    private long appendedBytes;
+    private final AtomicLong overBytes = new AtomicLong();
+    private long seenOverBytes;
+    private long files;
     private Version version;
 
     /** The version that the first waiting entry follows. */
     private Version waitingBase;
 
-    /** The version of the last write that has succeeded; null after a failure, when the end of the file is unknown. */
-    private Version onDisk;
+    /** The version of the last write; null after a failure, when the end of the file is unknown. */
+    private Version written;
 
     private int replicas;
     private ReplicaSet set = ReplicaSet.NONE;
@@ -89,7 +109,11 @@ final class StateLog<S> {
             final ByteGroup group,
             final ReplicationSettings<S, ?> settings,
             final ReplicaMemory<S> memory,
-            final String path) {
+            final String path,
+            final Ticks.Work work,
+            final Consumer<Written> wake) {
+        this.work = work;
+        this.wake = wake;
         this.turn = turn;
         this.group = group.name();
         node = group.self().node();
@@ -123,11 +147,10 @@ final class StateLog<S> {
         if (isSnapshotDue) {
             return;
         }
-        final byte[] bytes = entry.encode();
-        waiting.add(bytes);
-        waitingBytes += ENTRY_BYTES + bytes.length;
-        memory.unwritten.set(underWayBytes + waitingBytes);
-        entryBytes += bytes.length;
+        waiting.add(entry);
+        waitingBytes += ENTRY_BYTES + entry.sizeBytes();
+        account();
+        entryBytes += entry.sizeBytes();
         final long leastBytes = Math.max(logBytes, snapshotBytes);
         if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger
                 || waitingBytes > WAITING_BYTES_MAX
@@ -163,76 +186,155 @@ final class StateLog<S> {
         isSnapshotDue = true;
         waiting = new ArrayList<>();
         waitingBytes = 0;
-        memory.unwritten.set(underWayBytes);
+        account();
+    }
+
+    private long underWayBytes() {
+        return appendedBytes - seenOverBytes;
+    }
+
+    private void account() {
+        memory.unwritten.set(underWayBytes() + waitingBytes);
+    }
+
+    /** Takes note of the appends that are over. */
+    void look() {
+        final long nowOverBytes = overBytes.get();
+        if (nowOverBytes != seenOverBytes) {
+            seenOverBytes = nowOverBytes;
+            account();
+            if (!isBusy) {
+                work.end(false);
+            }
+        }
+        if (underWayBytes() > 0 && !work.isUnderWay() && !isBusy) {
+            work.begin();
+        }
     }
 
     /** Whether there is something to write, and nothing to wait for. */
     boolean isWriteDue() {
-        return isBehind && !isBusy;
+        return isBehind && !isBusy && (isSnapshotDue || underWayBytes() < UNDER_WAY_BYTES_MAX);
+    }
+
+    /** The version that the next write has. */
+    Version version() {
+        return version;
     }
 
     /**
-     * Begins a write, whose outcome must be passed to {@link #onWritten} or {@link #onFailed}.
+     * Begins a write.
      *
      * @param state the state after the last entry
+     * @param mayShare whether entries may go to the log of the node
+     * @param onStored runs on any thread when the write survives a power failure
      */
-    CompletionStage<Written> write(final S state) {
-        isBusy = true;
+    void write(final S state, final boolean mayShare, final Runnable onStored) {
         isBehind = false;
-        return isSnapshotDue ? writeSnapshot(state, version) : writeEntries(new Written(version, snapshotBytes));
+        if (isSnapshotDue) {
+            writeSnapshot(state, onStored);
+        } else {
+            writeEntries(mayShare, onStored);
+        }
+        written = version;
+        if (!work.isUnderWay()) {
+            work.begin();
+        }
     }
 
-    private CompletionStage<Written> writeEntries(final Written written) {
+    private void writeEntries(final boolean mayShare, final Runnable onStored) {
         Invariants.check(
-                waitingBase.equals(onDisk),
+                waitingBase.equals(written),
                 "the entries after %s cannot be appended to a file that ends at %s",
                 waitingBase,
-                onDisk);
-        final List<byte[]> entries = waiting;
-        waiting = new ArrayList<>();
-        underWayBytes = waitingBytes;
+                written);
+        final ByteBuffer entries =
+                ByteBuffer.allocate(Math.toIntExact(waitingBytes - (long) ENTRY_BYTES * waiting.size()));
+        waiting.forEach(entry -> entry.encode(entries));
+        waiting.clear();
         waitingBytes = 0;
-        return turn.submit(file -> {
-            file.append(entries);
-            return written;
-        });
-    }
-
-    private CompletionStage<Written> writeSnapshot(final S state, final Version ofState) {
-        isSnapshotDue = false;
-        entryBytes = 0;
-        final StateLabel label = StateLabel.of(ofState, replicas, node, set, group);
-        // States are immutable, so the replica continues meanwhile.
-        final FrozenState frozen = memory.freeze(state, true);
-        return turn.submit(file -> frozen.awaitTurn(), file -> {
-            try (frozen) {
-                final ByteSource snapshot = frozen.encode();
-                final int length = snapshot.remainingBytes();
-                file.replace(label.encode(), List.of(snapshot));
-                return new Written(ofState, length);
-            } catch (final FrozenState.GivenUp e) {
-                throw e.getCause();
+        appendedBytes += APPEND_BYTES + entries.capacity();
+        account();
+        final long upToBytes = appendedBytes;
+        final long file = files;
+        final boolean isAwaited = underWayBytes() >= UNDER_WAY_BYTES_MAX;
+        turn.append(entries.array(), mayShare).whenComplete((stored, failure) -> {
+            if (failure == null) {
+                overBytes.accumulateAndGet(upToBytes, Math::max);
+                onStored.run();
+            }
+            if (isAwaited || failure != null) {
+                wake.accept(new Written(file, -1, failure));
             }
         });
     }
 
-    void onWritten(final Written written) {
-        onDisk = written.version();
-        snapshotBytes = written.snapshotBytes();
+    private void writeSnapshot(final S state, final Runnable onStored) {
+        isSnapshotDue = false;
+        isBusy = true;
+        entryBytes = 0;
+        final long file = ++files;
+        final StateLabel label = StateLabel.of(version, replicas, node, set, group);
+        // States are immutable, so the replica continues meanwhile.
+        final FrozenState frozen = memory.freeze(state, true);
+        turn.submit(stored -> frozen.awaitTurn(), stored -> {
+                    try (frozen) {
+                        final ByteSource snapshot = frozen.encode();
+                        final int length = snapshot.remainingBytes();
+                        turn.replace(stored, label.encode(), List.of(snapshot));
+                        return length;
+                    } catch (final FrozenState.GivenUp e) {
+                        throw e.getCause();
+                    }
+                })
+                .whenComplete((length, failure) -> {
+                    wake.accept(new Written(file, failure == null ? length : 0, failure));
+                    if (failure == null) {
+                        onStored.run();
+                    }
+                });
+    }
+
+    /** Returns whether the write has failed. Nothing is then written until {@link #resume}. */
+    boolean onWritten(final Written outcome) {
+        if (outcome.file() != files || written == null) {
+            // A snapshot has taken the place of these entries, or is about to.
+            return false;
+        }
+        if (outcome.failure() instanceof IOException refused) {
+            onFailed(refused);
+            return true;
+        }
+        if (outcome.failure() != null) {
+            throw new IllegalStateException("the state of " + group + " cannot be stored", outcome.failure());
+        }
+        if (outcome.snapshotBytes() >= 0) {
+            onSnapshotWritten(outcome.snapshotBytes());
+        }
+        return false;
+    }
+
+    private void onSnapshotWritten(final long lengthBytes) {
+        snapshotBytes = lengthBytes;
         memory.onStateBytes(snapshotBytes + entryBytes);
-        underWayBytes = 0;
-        memory.unwritten.set(waitingBytes);
         isBusy = false;
+        overBytes.set(appendedBytes);
+        work.end(false);
         if (!trouble.isEmpty()) {
             trouble = "";
             REPLICA.info("{}: {} is up to date again", group, path);
         }
     }
 
-    /** Nothing is written until {@link #resume}. */
-    void onFailed(final IOException failure) {
-        onDisk = null;
-        underWayBytes = 0;
+    long snapshotBytes() {
+        return snapshotBytes;
+    }
+
+    private void onFailed(final IOException failure) {
+        written = null;
+        isBusy = true;
+        overBytes.set(appendedBytes);
+        work.end(true);
         final String now = path + " cannot be written: " + failure;
         if (!now.equals(trouble)) {
             trouble = now;
@@ -242,7 +344,10 @@ final class StateLog<S> {
         startOver();
     }
 
+    /** A snapshot is due, so this must lead to a write. */
     void resume() {
         isBusy = false;
+        seenOverBytes = overBytes.get();
+        account();
     }
 }

@@ -26,7 +26,7 @@ final class ClientLineTest {
         final var view = new ReplicatedStateMachine.View<>("ab", Place.NONE, Role.SERVING, null, null);
         line.answer(line.add(0, 7), new Done<>("a", Place.NONE));
         line.answer(line.add(0, 9), new Done<>("b", Place.NONE));
-        line.show(new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0));
+        line.show(new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0, Place.NONE));
         line.flush();
         line.flush();
 

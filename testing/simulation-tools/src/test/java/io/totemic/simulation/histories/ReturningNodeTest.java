@@ -86,11 +86,10 @@ final class ReturningNodeTest {
     @SimulatedTest(seeds = 2)
     void shouldStoreWhatItHasReplayed(final SimulatedCluster simulated) {
         open(simulated, IN_MEMORY.durable());
-        cluster.partition(SimulatedCluster.nodes(1, 2));
+        cluster.partition(SimulatedCluster.nodes(1, 2)).awaitRing(A_WHILE, 1, 2);
         writeMissed();
         cluster.heal().awaitOneRing();
         assertCaughtUpByTail();
-
         cluster.runFor(Duration.ofSeconds(1)).crash(1).crash(2).crash(3).start();
 
         assertThat(cluster.await(on(3).read(), A_WHILE).startingWith("missed/")).hasSize(MISSED);

@@ -547,6 +547,11 @@ final class Agreement {
                 && !reports.any(report -> report.hadState() || !report.version().equals(Version.UNKNOWN));
     }
 
+    /** Whether no member has had a state since it was opened. One that stands aside may forget its state. */
+    boolean isFirstForAll() {
+        return isUntouched() && !reports.any(report -> report.provenance().mayBeBehind());
+    }
+
     /** Those of these nodes that have no member. */
     NodeSet withoutMember(final NodeSet nodes) {
         return nodes.minus(

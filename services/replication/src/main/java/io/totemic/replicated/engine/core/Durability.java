@@ -42,6 +42,7 @@ final class Durability {
     private ReplicaSet set = ReplicaSet.NONE;
 
     private long confirmedIndex;
+    private long indexOnDisks;
     private boolean isLifeNoted;
 
     /** {@code recovered} is null for a replica that stores nothing. */
@@ -124,16 +125,23 @@ final class Durability {
         begun = null;
         stored.clear();
         confirmedIndex = 0;
+        indexOnDisks = 0;
         isLifeNoted = false;
     }
 
-    /** This version is on the disk of this node. Returns whether the others need to hear of it. */
-    boolean onStoredHere(final Version version) {
-        if (begun == null || version.compareTo(begun) < 0) {
-            return false;
-        }
-        onStored(self, version.index());
-        return version.index() > confirmedIndex;
+    /** Whether a disk that has this version has entries of the current round. */
+    boolean isOfRound(final Version version) {
+        return begun != null && version.compareTo(begun) >= 0;
+    }
+
+    /** Whether the disks have entries that this replica had not applied when it last confirmed. */
+    boolean isAhead() {
+        return indexOnDisks > confirmedIndex;
+    }
+
+    /** No entry is confirmed by fewer disks; 0 unless a durable state is in force here. */
+    int leastDisks() {
+        return begun == null ? 0 : replicas / 2 + 1;
     }
 
     /** This node has stored the entries of the current round up to {@code index}. */
@@ -141,13 +149,14 @@ final class Durability {
         stored.merge(node, index, Math::max);
     }
 
-    /** Confirms what a majority has stored. */
-    void confirm(final Effects<ReplicaEffect> out) {
+    /** Confirms what a majority has stored. A receipt can overtake the entry, so that ends at the last applied one. */
+    void confirm(final long appliedIndex, final Effects<ReplicaEffect> out) {
         if (begun != null && set.sets().size() > 1 && indexOfMajority() > 0) {
             // The earlier nodes can no longer continue by themselves, so no later entry needs their disks.
             set = set.completed();
         }
-        final long index = begun == null ? 0 : indexOfMajority();
+        indexOnDisks = begun == null ? 0 : indexOfMajority();
+        final long index = Math.min(indexOnDisks, appliedIndex);
         if (index == 0) {
             return;
         }

@@ -9,6 +9,7 @@ import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.SickNode;
@@ -16,6 +17,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.SendResult;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -553,9 +555,9 @@ public final class Replica {
         return isAsked;
     }
 
-    /** The state of this version is on the disk of this node. */
-    public void onStored(final Version stored, final Effects<ReplicaEffect> out) {
-        rounds.onStored(stored, out);
+    /** The disks of these nodes have the entries of that round up to these indexes. */
+    public void onStored(final Round round, final Map<NodeId, Long> indexes, final Effects<ReplicaEffect> out) {
+        rounds.onStored(round, indexes, out);
         proceed(out);
     }
 

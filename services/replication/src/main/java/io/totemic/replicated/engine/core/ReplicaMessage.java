@@ -7,6 +7,8 @@ package io.totemic.replicated.engine.core;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Guarantee;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.core.NewLife;
@@ -77,6 +79,7 @@ public sealed interface ReplicaMessage {
     }
 
     /** The sender has the state of this round on its disk, with all entries up to {@code index}. */
+    @MixedWith(Level.V0_6)
     record Stored(Round round, long index) implements ReplicaMessage {}
 
     /** The sender has received the state that this round has chosen. */

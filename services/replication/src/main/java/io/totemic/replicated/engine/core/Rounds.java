@@ -8,6 +8,9 @@ import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.RingId;
@@ -15,7 +18,9 @@ import io.totemic.protocol.group.GroupConfiguration;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
+import io.totemic.replicated.Place;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -36,6 +41,7 @@ public final class Rounds {
     private final Following following;
     private final History history;
     private final HeldBack held = new HeldBack();
+    private final Callers callers = new Callers();
 
     private Phase phase = Phase.IDLE;
     private List<GroupMember> groupMembers = List.of();
@@ -52,6 +58,7 @@ public final class Rounds {
 
     private Function<AgreedRoster, Novelty> census = roster -> Novelty.UNKNOWN;
     private RingId ringWithGap;
+    private Place firstPlace = Place.NONE;
 
     private int mostNodes;
     private long storedLife;
@@ -314,7 +321,12 @@ public final class Rounds {
             }
         } else if (message instanceof ReplicaMessage.Requests batch) {
             batch.entries().forEach(entry -> onEntry(sender, entry, out));
-            confirmInMemory();
+            callers.onRequests(sender.node());
+            if (durability.isAhead()) {
+                confirm(out);
+            } else {
+                confirmInMemory();
+            }
         } else if (message instanceof ReplicaMessage.Stored stored && isCurrent(stored.round())) {
             durability.onStored(sender.node(), stored.index());
             confirm(out);
@@ -474,7 +486,7 @@ public final class Rounds {
     }
 
     private void confirm(final Effects<ReplicaEffect> out) {
-        durability.confirm(out);
+        durability.confirm(version().index(), out);
         if (isServed() && durability.confirmedIndex() > 0) {
             history.confirm(durability.confirmedIndex());
         }
@@ -623,6 +635,9 @@ public final class Rounds {
         mostNodes = Math.max(mostNodes, (int)
                 members.stream().map(GroupMember::node).distinct().count());
         history.applyRound(agreement, decidedAt, settings, out);
+        if (agreement.isFirstForAll() && !attendance.isAnyAside()) {
+            firstPlace = version().place();
+        }
         out.add(new StateEffect.Relabel(custody.set()));
         durability.onInForce(version(), agreement.durableReplicas(), custody.set());
         if (!durability.isDurable() && settings.policy().storesLife()) {
@@ -636,11 +651,51 @@ public final class Rounds {
         }
     }
 
-    void onStored(final Version stored, final Effects<ReplicaEffect> out) {
-        if (durability.onStoredHere(stored)) {
-            outbox.add(new ReplicaMessage.Stored(agreement.round(), stored.index()));
+    /** The disks of these nodes have the entries of that round up to these indexes. */
+    void onStored(final Round round, final Map<NodeId, Long> indexes, final Effects<ReplicaEffect> out) {
+        if (!isCurrent(round)) {
+            return;
         }
+        reportInOrder(indexes.getOrDefault(self.node(), 0L));
+        indexes.forEach(durability::onStored);
         confirm(out);
+    }
+
+    @MixedWith(Level.V0_6)
+    private void reportInOrder(final long index) {
+        if (!ring.configuration().level().sharesOneLog() && index > durability.confirmedIndex()) {
+            outbox.add(new ReplicaMessage.Stored(agreement.round(), index));
+        }
+    }
+
+    /** Where this replica began the state with all members of its group, none of which had had one; or nowhere. */
+    public Place firstPlace() {
+        return firstPlace;
+    }
+
+    /** The round for which the disks count; null between rounds. */
+    public Round round() {
+        return agreement == null ? null : agreement.round();
+    }
+
+    /** Whether a disk that has this version counts in that round. */
+    public boolean counts(final Version version) {
+        return durability.isOfRound(version) && !ring.isTransitional();
+    }
+
+    /** The nodes that are likely to wait for the next sync. With leased reads, no message shows who reads. */
+    public NodeSet diskWaiters(final boolean mayAllWait) {
+        return mayAllWait || agreement.hasLeasedReads() ? ring.configuration().nodes() : callers.nodes();
+    }
+
+    /** The last entry of the round that is confirmed; 0 if none is. */
+    public long confirmedIndex() {
+        return durability.confirmedIndex();
+    }
+
+    /** No entry is confirmed by fewer disks; 0 unless a durable state is in force here. */
+    public int leastDisks() {
+        return durability.leastDisks();
     }
 
     void onLifeStored(final long life) {

@@ -33,7 +33,7 @@ final class DurabilityTest {
 
     private long confirmedWith(final NodeSet disks, final long index) {
         disks.forEach(node -> durability.onStored(node, index));
-        durability.confirm(new Effects<>());
+        durability.confirm(12, new Effects<>());
         return durability.confirmedIndex();
     }
 
@@ -53,11 +53,19 @@ final class DurabilityTest {
     }
 
     @Test
-    void shouldReportItsDiskOnlyBeyondWhatIsConfirmed() {
-        confirmedWith(nodes(2, 4), 10);
-        confirmedWith(nodes(2, 3), 11);
+    void shouldConfirmNoMoreThanItHasAppliedWhenReceiptsOvertakeTheEntries() {
+        assertThat(confirmedWith(nodes(2, 3, 4), 14)).isEqualTo(12);
+        assertThat(durability.isAhead()).isTrue();
 
-        assertThat(durability.onStoredHere(entry(11))).isFalse();
-        assertThat(durability.onStoredHere(entry(12))).isTrue();
+        durability.confirm(15, new Effects<>());
+
+        assertThat(durability.confirmedIndex()).isEqualTo(14);
+        assertThat(durability.isAhead()).isFalse();
+    }
+
+    @Test
+    void shouldCountNoDiskThatHasOnlyEntriesFromBeforeTheRound() {
+        assertThat(durability.isOfRound(entry(9))).isFalse();
+        assertThat(durability.isOfRound(entry(10))).isTrue();
     }
 }
