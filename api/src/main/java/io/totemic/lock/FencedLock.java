@@ -164,9 +164,9 @@ public final class FencedLock implements Lock {
     }
 
     /**
-     * Leaves the lock once, and waits for its release if that was the last time. The release follows the writes that
-     * are still open. If the thread leaves the write lock and keeps the read lock, other readers are admitted, and the
-     * token grows.
+     * Leaves the lock once. If that was the last time, this waits for the writes that are still open, and a
+     * {@link #tryLock()} on any node then finds the lock free. If the thread leaves the write lock and keeps the read
+     * lock, other readers are admitted, and the token grows.
      *
      * @throws LockLostException if it was lost; it has been left all the same
      * @throws IllegalMonitorStateException if this thread has not entered it

@@ -175,12 +175,15 @@ final class Hold implements Stay {
         return isHeld;
     }
 
-    /** Releases the lock, and waits until the cluster has taken note of that, or cannot. */
+    /** Releases the lock. Unless it is free at once, waits until the cluster has taken note of that, or cannot. */
     void release(final boolean wasHeld) {
+        final boolean isFreeAtOnce = wasHeld && held.isFreeAtOnce();
         isLeftInOrder = wasHeld;
         onTold(false);
         held.release();
-        Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.whenOver());
+        if (!isFreeAtOnce) {
+            Deadline.after(IN_DOUBT_MAX).awaitUninterruptibly(held.whenOver());
+        }
     }
 
     /** Shares the lock from now on, and waits in the same way. */

@@ -43,6 +43,11 @@ public interface LockGrant {
     /** The lock passes on when the writes of its term are over. */
     void release();
 
+    /** Whether the lock is refused to nobody once {@link #release} has returned, even before {@link #whenOver}. */
+    default boolean isFreeAtOnce() {
+        return false;
+    }
+
     /** Completes when the cluster has taken note of the release, or cannot. */
     Future<?> whenOver();
 

@@ -21,7 +21,8 @@ public final class Doubts {
                 confirmed.ring(),
                 new AtomicBoolean(false),
                 confirmed.absences(),
-                confirmed.absence()));
+                confirmed.absence(),
+                confirmed.isVouching()));
         return () -> caller.confirm(confirmed);
     }
 }

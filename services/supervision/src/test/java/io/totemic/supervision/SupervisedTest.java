@@ -142,7 +142,8 @@ final class SupervisedTest {
                         lease.lease(),
                         new RingCalendar(() -> 0),
                         Optional.empty(),
-                        kit.system().ignoreRef())),
+                        kit.system().ignoreRef(),
+                        null)),
                 new CompletableFuture<>(),
                 null,
                 new NodeResources());

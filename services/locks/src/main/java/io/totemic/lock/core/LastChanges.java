@@ -30,8 +30,18 @@ record LastChanges(Place after, Change newer, Change older, int newerCount) {
      *
      * @param owner whose request was added, removed or downgraded
      * @param isNewsForHolders see {@link WaitingLine#isNewsForHolders}
+     * @param remark null if the line has changed
      */
-    record Touched(String key, Owner owner, boolean isNewsForHolders) {}
+    record Touched(String key, Owner owner, boolean isNewsForHolders, Remark remark) {}
+
+    /** What was said about a lock, without a change of its line. */
+    sealed interface Remark {}
+
+    /** The owner has asked at this place whether a holder has yet to unlock. */
+    record Doubt(Place at) implements Remark {}
+
+    /** A holder had yet to unlock when its node had seen this place. */
+    record Vouch(Place seen) implements Remark {}
 
     /** A change, linked to the one before it. */
     record Change(Touched touched, Place at, Change before) {}

@@ -78,6 +78,22 @@ public sealed interface TableEffect {
         }
     }
 
+    /** Ask the nodes of the holders whether one of these has yet to unlock, and pass on the answer of the replicas. */
+    record AskDoubt(long requestNumber, String key) implements TableEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.askDoubt(this);
+        }
+    }
+
+    /** Tell the replicas that a holder on this node had yet to unlock when the node had seen this place. */
+    record Vouch(String key, Place seen) implements TableEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.vouch(this);
+        }
+    }
+
     /** Notify the replicas that all holders that were lost up to a place have stopped, and pass on the answer. */
     record AskSettle(Place until) implements TableEffect {
         @Override
@@ -119,6 +135,12 @@ public sealed interface TableEffect {
 
         /** See {@link AskPublish}. */
         void askPublish(AskPublish effect);
+
+        /** See {@link AskDoubt}. */
+        void askDoubt(AskDoubt effect);
+
+        /** See {@link Vouch}. */
+        void vouch(Vouch effect);
 
         /** See {@link AskSettle}. */
         void askSettle(AskSettle effect);

@@ -8,6 +8,8 @@ import io.totemic.lock.core.TableEffect.Notice;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.lock.core.WaitingLine.Wish;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -27,6 +29,8 @@ import java.util.TreeSet;
  * <p>An owner is notified of a grant only while the table is in force, and if no earlier holder can still act. The
  * grant is suspended as soon as the table may be out of date. An owner whose patience ends is notified at once, because
  * it has not been notified of a grant: whatever the replicas have for it is released afterwards.
+ *
+ * <p>A lock is refused as busy only when its holder is known not to have unlocked; see {@link Doubts}.
  *
  * <p>A table that is starting refuses nobody for that reason. A request that is not patient is held back until the
  * start is over, and is then answered like any other.
@@ -63,6 +67,11 @@ public final class TableRequests {
 
         private boolean isDowngrading;
 
+        /** Whether its owner has waited for as long as it wanted, and now only waits for a doubt to end. */
+        private boolean isTimedOut;
+
+        private int pauses;
+
         /** Null unless the request is that of a guest. */
         private Owner guest;
 
@@ -90,6 +99,8 @@ public final class TableRequests {
     /** The guests that this node hosts, and for each the numbers of its requests. */
     private final Map<GroupMember, Map<Owner, Long>> guests = new HashMap<>();
 
+    private final Doubts doubts = new Doubts();
+    private boolean asksHolders;
     private GroupMember self;
     private TableState state = TableState.EMPTY;
     private Place compared = Place.NONE;
@@ -174,7 +185,7 @@ public final class TableRequests {
         final List<Long> gone =
                 guests.getOrDefault(guest, Map.of()).values().stream().sorted().toList();
         guests.remove(guest);
-        gone.forEach(requests::remove);
+        gone.forEach(number -> doubts.end(requests.remove(number).key, number));
         return gone;
     }
 
@@ -202,6 +213,7 @@ public final class TableRequests {
 
     private void remove(final long number) {
         final Request request = requests.remove(number);
+        doubts.end(request.key, number);
         if (request.guest != null) {
             guests.get(request.guest.replica()).remove(request.guest);
         }
@@ -256,6 +268,11 @@ public final class TableRequests {
         final Request request = requests.get(number);
         if (request != null && (isStarting() || isAnswerExpected(request))) {
             request.isPatient = false;
+        } else if (request != null && request.stage == Stage.WAITING && isInForce && asksHolders) {
+            request.isPatient = false;
+            request.isTimedOut = true;
+            compareLater(number, out);
+            compare(number, out);
         } else {
             onPatienceOver(number, out);
         }
@@ -343,6 +360,65 @@ public final class TableRequests {
             compared = now;
             compareTouched(changed, out);
         }
+    }
+
+    /** Says whether holders on this ring may have unlocked before their releases are ordered. */
+    @MixedWith(Level.V0_6)
+    public void askHolders(final boolean isNeeded) {
+        asksHolders = isNeeded;
+    }
+
+    /** The table as it will be when the locks that were unlocked on this node are released. */
+    public TableState withoutUnlocked(final TableState table, final String key) {
+        TableState later = table;
+        for (final Owner owner : table.queue(key)
+                .line()
+                .holderStream()
+                .filter(this::hasUnlockedHere)
+                .toList()) {
+            later = later.release(key, owner, now).state();
+        }
+        return later;
+    }
+
+    private boolean hasUnlockedHere(final Owner holder) {
+        final Request request = holder.replica().equals(self) ? requests.get(holder.requestNumber()) : null;
+        return request != null && request.stage == Stage.RELEASING;
+    }
+
+    /** A client waits for its release, so only the node of any other holder can know more than the table. */
+    private boolean isSurelyHeld(final LockQueue queue) {
+        return queue.line()
+                .holderStream()
+                .anyMatch(holder -> holder.isClient() || (holder.replica().equals(self) && !hasUnlockedHere(holder)));
+    }
+
+    /** Whether the request must wait before it is refused. Asks the nodes of the holders if that is due. */
+    private boolean awaitsHolders(
+            final long number, final Request request, final LockQueue queue, final Effects<TableEffect> out) {
+        if (!asksHolders || !doubts.has(request.key, number)) {
+            return false;
+        }
+        if (queue.line().isEmpty() || !doubts.isOpen(request.key, number, queue.token()) || isSurelyHeld(queue)) {
+            return false;
+        }
+        if (!request.isAsking && doubts.takeQuestion(request.key, number)) {
+            if (!queue.line().holderStream().allMatch(holder -> holder.replica().equals(self))) {
+                ask(request, new TableEffect.AskDoubt(number, request.key), out);
+            }
+            compareLater(number, out);
+        }
+        return true;
+    }
+
+    /** Begins the one doubt of a request that has found the lock taken. Returns whether it has begun. */
+    private boolean beginDoubt(final long number, final Request request) {
+        final LockQueue queue = state.queue(request.key);
+        if (!asksHolders || doubts.has(request.key, number) || isSurelyHeld(queue)) {
+            return false;
+        }
+        doubts.begin(request.key, number, queue.token());
+        return true;
     }
 
     /** The replicas on this ring are agreeing again: nothing changes until they have. */
@@ -435,6 +511,11 @@ public final class TableRequests {
                 // The table began anew while the request was on its way.
                 RareBranch.TABLE_BEGINS_ANEW_UNDER_A_REQUEST.reach();
                 compareLater(number, out);
+            } else if (outcome == Outcome.BUSY && asksHolders && !isInForce) {
+                // The table may be older than this answer, and so may not show whom to doubt.
+                compareLater(number, out);
+            } else if (outcome == Outcome.GONE || (outcome == Outcome.BUSY && beginDoubt(number, request))) {
+                compareIfInForce(number, out);
             } else if (outcome == Outcome.FULL || outcome == Outcome.BUSY) {
                 end(number, outcome == Outcome.FULL ? Notice.FULL : busyOrTakeover(request), out);
                 compareIfInForce(number, out);
@@ -462,6 +543,7 @@ public final class TableRequests {
     public void comparePostponed(final Effects<TableEffect> out) {
         for (final long number : postponed.stream().limit(REPEATED_MAX).toList()) {
             postponed.remove(number);
+            onPause(number, out);
             // A table that comes into force again compares all requests.
             compareIfInForce(number, out);
         }
@@ -470,10 +552,26 @@ public final class TableRequests {
         }
     }
 
+    /** A timeout is kept even if the node of a holder is silent. */
+    private void onPause(final long number, final Effects<TableEffect> out) {
+        final Request request = requests.get(number);
+        if (request == null) {
+            return;
+        }
+        doubts.onPause(request.key, number);
+        // The first pause may have begun before the timeout.
+        if (request.isTimedOut && request.pauses++ == 0) {
+            compareLater(number, out);
+        } else if (request.isTimedOut) {
+            onPatienceOver(number, out);
+        }
+    }
+
     /** Compares all requests with the table again. */
     public void compareAll(final Effects<TableEffect> out) {
         if (isInForce) {
             postponed.clear();
+            requests.forEach((number, request) -> doubts.onPause(request.key, number));
             compared = now;
             state.queues().forEach((key, queue) -> queue.line().stream().forEach(wish -> recall(key, wish.owner())));
             List.copyOf(requests.keySet()).forEach(number -> compare(number, out));
@@ -484,8 +582,10 @@ public final class TableRequests {
     private void compareTouched(final List<LastChanges.Touched> changes, final Effects<TableEffect> out) {
         final TreeSet<Long> concerned = new TreeSet<>();
         final TreeSet<String> withNewsForHolders = new TreeSet<>();
+        onRemarks(changes, out);
         for (final LastChanges.Touched touched : changes) {
-            if (isHere(touched.owner())) {
+            concerned.addAll(doubts.requestsFor(touched.key()));
+            if (touched.remark() == null && isHere(touched.owner())) {
                 recall(touched.key(), touched.owner());
                 concerned.add(numberOf(touched.owner()));
             }
@@ -498,6 +598,26 @@ public final class TableRequests {
                 .filter(this::isHere)
                 .forEach(owner -> concerned.add(numberOf(owner)));
         concerned.forEach(number -> compare(number, out));
+    }
+
+    private void onRemarks(final List<LastChanges.Touched> latestFirst, final Effects<TableEffect> out) {
+        final Set<String> doubted = new TreeSet<>();
+        for (int i = latestFirst.size() - 1; i >= 0; i--) {
+            final LastChanges.Touched touched = latestFirst.get(i);
+            if (touched.remark() instanceof LastChanges.Doubt doubt) {
+                doubts.onAsked(touched.key(), numberOf(touched.owner()), doubt.at());
+                doubted.add(touched.key());
+            } else if (touched.remark() instanceof LastChanges.Vouch vouch) {
+                doubts.onVouched(touched.key(), vouch.seen());
+            }
+        }
+        // For a holder that has unlocked, its release is the answer.
+        doubted.stream()
+                .filter(key -> state.queue(key)
+                        .line()
+                        .holderStream()
+                        .anyMatch(holder -> holder.replica().equals(self) && !hasUnlockedHere(holder)))
+                .forEach(key -> out.add(new TableEffect.Vouch(key, now)));
     }
 
     /** Takes a request up again whose owner withdrew it before the replicas had it, so that it is released. */
@@ -549,7 +669,10 @@ public final class TableRequests {
             return;
         }
         if (!queue.line().contains(owner)) {
-            if (request.isPatient || !state.isStarting()) {
+            if (doubts.isVouched(request.key, number)) {
+                end(number, busyOrTakeover(request), out);
+                compare(number, out);
+            } else if ((request.isPatient || !state.isStarting()) && !awaitsHolders(number, request, queue, out)) {
                 ask(request, new TableEffect.AskAcquire(number, request.key, request.isShared, request.isPatient), out);
             }
             return;
@@ -560,8 +683,13 @@ public final class TableRequests {
         if (queue.line().isHeldBy(owner) && state.isUncontested(queue, request.isShared) && !areGrantsHeldBack) {
             hold(number, request, queue, out);
         } else if (!request.isPatient && !state.isStarting()) {
-            end(number, busyOrTakeover(request), out);
-            compare(number, out);
+            if (!queue.line().isHeldBy(owner)) {
+                beginDoubt(number, request);
+            }
+            if (queue.line().isHeldBy(owner) || !awaitsHolders(number, request, queue, out)) {
+                end(number, busyOrTakeover(request), out);
+                compare(number, out);
+            }
         }
     }
 

@@ -271,6 +271,29 @@ public final class TableState {
         return new Changed(isHeld ? after(key, owner, before.showing(value), now) : this, Outcome.QUEUED);
     }
 
+    /** The same locks, after {@code owner} has asked whether a holder of this one has yet to unlock. */
+    public Changed doubt(final String key, final Owner owner, final Place now) {
+        return remark(new LastChanges.Touched(key, owner, false, new LastChanges.Doubt(now)), now);
+    }
+
+    /** The same locks, after the answer of a node that had seen this place. */
+    public Changed vouch(final String key, final Owner sender, final Place seen, final Place now) {
+        return remark(new LastChanges.Touched(key, sender, false, new LastChanges.Vouch(seen)), now);
+    }
+
+    private Changed remark(final LastChanges.Touched touched, final Place now) {
+        return new Changed(
+                new TableState(queues, weight, life, pastUntil, contested, recent.with(touched, now), clientLostAt),
+                Outcome.GONE);
+    }
+
+    /** False if only this replica has requests for the lock. A long line is not searched. */
+    public boolean mayHaveOwnerBeside(final String key, final GroupMember replica) {
+        final WaitingLine line = queue(key).line();
+        return line.size() > 2
+                || line.stream().anyMatch(wish -> !wish.owner().replica().equals(replica));
+    }
+
     /** The table without the requests of a guest whose leases are all over, so its locks pass on at once. */
     public TableState without(final GroupMember guest, final Place now) {
         TableState all = this;
@@ -336,7 +359,7 @@ public final class TableState {
     private TableState after(final String key, final Owner owner, final LockQueue after, final Place now) {
         final boolean isNewsForHolders =
                 after.line().isNewsForHolders(queue(key).line());
-        return with(key, after, recent.with(new LastChanges.Touched(key, owner, isNewsForHolders), now));
+        return with(key, after, recent.with(new LastChanges.Touched(key, owner, isNewsForHolders, null), now));
     }
 
     private TableState with(final String key, final LockQueue after, final LastChanges changes) {

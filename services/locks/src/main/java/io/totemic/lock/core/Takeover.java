@@ -32,6 +32,8 @@ import java.util.function.Predicate;
  * the table begins anew, and has forgotten clients   FORGOTTEN_CLIENTS  their leases after all other waits
  * </pre>
  *
+ * <p>The first table of its name in a new cluster has no earlier holder, and waits for nobody.
+ *
  * <p>Not thread-safe. Source: {@code docs/concepts/times.md}.
  */
 public final class Takeover {
@@ -85,6 +87,9 @@ public final class Takeover {
     private Place awaitedStart = Place.NONE;
 
     private long awaitedSinceNs;
+
+    /** A start before which nobody has held a lock. */
+    private Place firstStart = Place.NONE;
 
     // The ends of the waits.
     private long anyNodeNs = Long.MAX_VALUE;
@@ -159,6 +164,13 @@ public final class Takeover {
         }
     }
 
+    /** The table is still starting from this place, and no lock of its name has ever been granted. */
+    public void onNoPast(final Place start, final long nowNs) {
+        firstStart = start;
+        anyNodeNs = nowNs;
+        clientsNs = Long.MIN_VALUE;
+    }
+
     /** A client has last lost a lock at this place. It outlives its node, so the end of that node proves nothing. */
     public void onClientLost(final Place at, final long nowNs) {
         if (!at.equals(clientLostAt)) {
@@ -204,7 +216,7 @@ public final class Takeover {
             awaitedSinceNs = nowNs;
         }
         final long restNs = awaitedSinceNs + forgottenLeaseNs - nowNs;
-        if (!start.equals(Place.NONE) && restNs > 0) {
+        if (!start.equals(Place.NONE) && !start.equals(firstStart) && restNs > 0) {
             return await(State.FORGOTTEN_CLIENTS, restNs);
         }
         state = State.SETTLED;

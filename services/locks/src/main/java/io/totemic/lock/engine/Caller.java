@@ -42,8 +42,15 @@ final class Caller implements LockGrant, LockEngine.News {
      *
      * @param isMember whether the table is still in its group
      * @param absence the last absence of its replica before the grant
+     * @param isVouching whether all tables of the ring ask a holder's node before they refuse its lock
      */
-    record Tenure(QuorumLease lease, RingId ring, AtomicBoolean isMember, Absences absences, long absence) {
+    record Tenure(
+            QuorumLease lease,
+            RingId ring,
+            AtomicBoolean isMember,
+            Absences absences,
+            long absence,
+            boolean isVouching) {
         boolean isInForce() {
             return lease.isHeldOn(ring) && isMember.get() && !absences.hasBegunAfter(absence);
         }
@@ -154,6 +161,15 @@ final class Caller implements LockGrant, LockEngine.News {
         if (!isReleased.getAndSet(true)) {
             table.tell(new Withdraw(this));
         }
+    }
+
+    @Override
+    public boolean isFreeAtOnce() {
+        final Tenure confirmed = tenure;
+        return confirmed != null
+                && confirmed.isVouching()
+                && confirmed.isInForce()
+                && term.openWrites().whenOver().isDone();
     }
 
     @Override

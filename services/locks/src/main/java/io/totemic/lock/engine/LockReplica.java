@@ -5,13 +5,13 @@
 package io.totemic.lock.engine;
 
 import io.totemic.TotemicNode;
-import io.totemic.async.LockScope;
 import io.totemic.async.OpenWrites;
 import io.totemic.calls.OwnProps;
 import io.totemic.lock.core.RoundProbe;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.VerdictChanged;
+import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Done;
 import io.totemic.replicated.ReplicatedStateMachine.View;
 import io.totemic.replicated.ReplicatedType;
@@ -87,7 +87,7 @@ final class LockReplica<S, C, R> {
             final String group, final StateMachine<S, C, R> machine, final ReplicationSettings<S, C> codecs) {
         final var settings = codecs.withNewLife(NewLife.WHEN_QUORATE).withHandOver(HAND_OVER);
         return new ReplicatedType<>(
-                group, machine, settings, Optional.empty(), ChronoUnit.FOREVER.getDuration(), Usage.GENERAL);
+                group, machine, settings, Optional.empty(), ChronoUnit.FOREVER.getDuration(), Usage.CALLS);
     }
 
     /** {@code onNews} runs when the view or its worth may have changed. */
@@ -238,21 +238,32 @@ final class LockReplica<S, C, R> {
         return view.isServing() && !watch.isSameRing() ? Role.SUSPENDED : view.role();
     }
 
-    /** The result is null if the change may not have been made. A replica that has ended is not asked. */
-    void ask(final C change, final Consumer<R> onResult) {
-        ask(change, Optional.empty(), onResult);
+    /**
+     * Asks for a change, for a guest if there is one. The result is null if the change may not have been made. A
+     * replica that has ended is not asked.
+     */
+    void ask(final C change, final Optional<GuestCall> guest, final boolean isUrgent, final Consumer<R> onResult) {
+        if (observed.ended().isEmpty()) {
+            client.add(new Asked<>(change, guest, isUrgent, onResult));
+        }
     }
 
-    /** The same, for a guest if there is one. */
-    void ask(final C change, final Optional<GuestCall> guest, final Consumer<R> onResult) {
-        if (observed.ended().isEmpty()) {
-            client.add(new Request.Fixed<>(
-                    change,
-                    0,
-                    true,
-                    LockScope.NONE,
-                    guest,
-                    answer -> onResult.accept(answer instanceof Done<R> done ? done.result() : null)));
+    private record Asked<S, C, R>(C change, Optional<GuestCall> guest, boolean isUrgent, Consumer<R> onResult)
+            implements Request<S, C, R> {
+
+        @Override
+        public C command(final Observation<S> replica) {
+            return change;
+        }
+
+        @Override
+        public boolean isAdmitted() {
+            return true;
+        }
+
+        @Override
+        public void answer(final Answer<R> answer) {
+            onResult.accept(answer instanceof Done<R> done ? done.result() : null);
         }
     }
 }

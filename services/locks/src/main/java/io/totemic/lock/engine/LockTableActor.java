@@ -98,7 +98,9 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     private final ShownTokens shownTokens;
 
+    private final String group;
     private boolean isMemberWatched;
+    private boolean isPastAskedFor;
 
     /** Whether the table has been in a ring with quorum, and waits to come into force for the first time. */
     private boolean isOpening;
@@ -116,6 +118,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             final Duration delay) {
         super(context);
         name = form.name();
+        group = form.group();
         isSingle = form.isSingle();
         this.timers = timers;
 
@@ -132,7 +135,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         final NamePrefix fences = LockEngine.namesFencesByKeys(node, name)
                 ? NamePrefix.NONE
                 : node.services().prefix();
-        status = new TableStatus(node, form.group(), room, replica, watch);
+        status = new TableStatus(node, form.group(), room, replica, watch, requests);
         requestTimers = new RequestTimers(timers, tick, watch, requests, effects);
         claims = new Claims(requestTimers, holders, shownTokens, fences, replica, requests, effects);
         ofActors = new ActorRequests(context, claims, status, replica, requests);
@@ -257,6 +260,13 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
             attach.calls().callBackOn(Callbacks.of(getContext().getSystem()));
         } else if (message instanceof TableSignal.Watch watching) {
             status.watch(watching.watcher());
+        } else if (message instanceof TableSignal.NobodyHasLeft) {
+            // If the table is between two rounds, it asks again after them.
+            isPastAskedFor = mayBeFirstTable();
+            if (isPastAskedFor) {
+                watch.onNoPast(replica.view().state().pastUntil());
+                onNews();
+            }
         } else if (message instanceof Leaving) {
             vacate(ServiceEnd.NODE_ENDED);
         } else if (message instanceof Receipt receipt) {
@@ -305,8 +315,16 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 if (isSingle && !watch.isSettled()) {
                     requests.holdBackGrants();
                 }
+                final boolean isVouching =
+                        !isSingle && replica.observed().orElseThrow().level().vouchesForLocks();
+                requests.askHolders(isVouching);
                 requests.onState(view.state(), view.place(), view.self(), compared);
                 watch.onClients(view.state().clientLostAt(), startOf(view.state()));
+                if (!isPastAskedFor && mayBeFirstTable()) {
+                    isPastAskedFor = true;
+                    final ActorRef<Command> self = getContext().getSelf();
+                    NodeServices.of(node).ifNobodyHasLeft(group, () -> self.tell(new TableSignal.NobodyHasLeft()));
+                }
                 if (watch.isSettled()) {
                     requests.onSettled(effects);
                     requests.allowGrants(compared);
@@ -315,7 +333,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 compared.drainTo(effects::add);
                 final long absence = replica.observed().orElseThrow().ownAbsences();
                 if (tenure == null || !tenure.ring().equals(view.ring()) || tenure.absence() != absence) {
-                    tenure = new Caller.Tenure(watch.lease(), view.ring(), isMember, replica.absences, absence);
+                    tenure = new Caller.Tenure(
+                            watch.lease(), view.ring(), isMember, replica.absences, absence, isVouching);
                     // Losses first: only what remains granted is confirmed.
                     applyEffects();
                     claims.callers().forEach(caller -> caller.confirm(tenure));
@@ -329,6 +348,16 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
                 ofCallers.onSuspended();
             }
         }
+    }
+
+    /** Whether only a replica that has left the group can have granted a lock of this table. */
+    private boolean mayBeFirstTable() {
+        if (!watch.isOnFirstRing()) {
+            return false;
+        }
+        final TableState state = replica.view().state();
+        return state.isStarting()
+                && state.pastUntil().equals(replica.observed().orElseThrow().firstPlace());
     }
 
     /** A table that has begun anew has forgotten its guests, which may still have leases. */
@@ -386,6 +415,16 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     @Override
+    public void askDoubt(final TableEffect.AskDoubt effect) {
+        ask(new Change(Kind.DOUBT, effect.requestNumber(), effect.key(), Place.NONE));
+    }
+
+    @Override
+    public void vouch(final TableEffect.Vouch effect) {
+        replica.ask(new Change(Kind.VOUCH, 0, effect.key(), effect.seen()), Optional.empty(), true, outcome -> {});
+    }
+
+    @Override
     public void askSettle(final TableEffect.AskSettle effect) {
         ask(new Change(Kind.SETTLE, 0, "", effect.until()));
     }
@@ -396,7 +435,16 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         replica.ask(
                 new Change(change.kind(), owner.requestNumber(), change.key(), change.until(), change.value()),
                 guests.senderOf(owner),
+                concernsOthers(change),
                 outcome -> onAnswered(new Answered(change.requestNumber(), outcome)));
+    }
+
+    /** Other nodes hear of the taking and releasing of a lock a moment later, unless one of them is in its line. */
+    private boolean concernsOthers(final Change change) {
+        return change.kind().isNewsForAll()
+                || replica.view()
+                        .state()
+                        .mayHaveOwnerBeside(change.key(), replica.view().self());
     }
 
     @Override

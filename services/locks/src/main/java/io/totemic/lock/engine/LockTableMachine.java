@@ -12,12 +12,15 @@ import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Changed;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.memory.Footprint;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.SteadyClock;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.GrantingMachine;
 import io.totemic.replicated.engine.HostingMachine;
+import io.totemic.replicated.engine.core.Demanding;
 import io.totemic.spi.Content;
 import io.totemic.spi.GuestView;
 import java.nio.BufferUnderflowException;
@@ -52,12 +55,21 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
         /** Share the lock that is held alone. */
         DOWNGRADE(7),
         /** Show a value while the lock is held. */
-        PUBLISH(8);
+        PUBLISH(8),
+        /** Ask the nodes of the holders whether one of these has yet to unlock. */
+        DOUBT(9),
+        /** A holder had yet to unlock when its node had seen a place. */
+        VOUCH(10);
 
         private final int code;
 
         Kind(final int code) {
             this.code = code;
+        }
+
+        /** Whether nodes that have no request for the lock wait for this too. */
+        boolean isNewsForAll() {
+            return this == SETTLE || this == PUBLISH;
         }
 
         private static Kind of(final int code) {
@@ -75,10 +87,16 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
      *
      * @param requestNumber of the owner on the sending replica; 0 for {@link Kind#SETTLE}
      * @param key of the lock; empty for {@link Kind#SETTLE}
-     * @param until for {@link Kind#SETTLE}; for a downgrade or a value, the token of the holder
+     * @param until for {@link Kind#SETTLE} and {@link Kind#VOUCH}; for a downgrade or a value, the token of the holder
      * @param value empty except for {@link Kind#PUBLISH}, in which it precedes the key, after its length as an i32
      */
-    record Change(Kind kind, long requestNumber, String key, Place until, String value) {
+    record Change(Kind kind, long requestNumber, String key, Place until, String value) implements Demanding {
+
+        @Override
+        @MixedWith(Level.V0_6)
+        public boolean isReadableAt(final Level level) {
+            return (kind != Kind.DOUBT && kind != Kind.VOUCH) || level.vouchesForLocks();
+        }
 
         Change(final Kind kind, final long requestNumber, final String key, final Place until) {
             this(kind, requestNumber, key, until, "");
@@ -164,6 +182,8 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
                     case RELEASE -> state.release(change.key, owner, place);
                     case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
                     case PUBLISH -> state.publish(change.key, owner, change.until, change.value, place);
+                    case DOUBT -> state.doubt(change.key, owner, place);
+                    case VOUCH -> state.vouch(change.key, owner, change.until, place);
                     case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
                 };
         return new Applied<>(changed.state(), changed.outcome());

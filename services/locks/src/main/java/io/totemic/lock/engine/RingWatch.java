@@ -134,6 +134,18 @@ final class RingWatch<M> {
         advanceTakeover();
     }
 
+    /** Whether the view is in force on the first primary ring of its cluster, and no delay was given. */
+    boolean isOnFirstRing() {
+        return standing == Standing.IN_FORCE
+                && promised().filter(LeaseTerm.Takeover::isFirst).isPresent();
+    }
+
+    /** See {@link Takeover#onNoPast}. */
+    void onNoPast(final Place firstStart) {
+        takeover.onNoPast(firstStart, lease().nowNs());
+        advanceTakeover();
+    }
+
     void on(final Signal signal) {
         if (signal instanceof VerdictReceived received) {
             final boolean isOtherRing = verdict == null || !Objects.equals(verdict.ringId(), received.verdict.ringId());

@@ -82,4 +82,7 @@ sealed interface TableSignal extends LockTable.Internal {
     record PatienceOver(long requestNumber) implements TableSignal {}
 
     record Answered(long requestNumber, TableState.Outcome outcome) implements TableSignal {}
+
+    /** No replica of the table has left its group. */
+    record NobodyHasLeft() implements TableSignal {}
 }

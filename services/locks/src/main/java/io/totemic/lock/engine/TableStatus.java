@@ -13,6 +13,7 @@ import io.totemic.lock.LockTable.Event;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.LockTable.Reason;
 import io.totemic.lock.core.TableEffect;
+import io.totemic.lock.core.TableRequests;
 import io.totemic.lock.core.TableState;
 import io.totemic.lock.core.TableState.Outcome;
 import io.totemic.lock.engine.LockTableMachine.Change;
@@ -33,6 +34,7 @@ final class TableStatus {
     private final TableRoom room;
     private final LockReplica<TableState, Change, Outcome> replica;
     private final RingWatch<?> watch;
+    private final TableRequests requests;
     private Optional<Consumer<TableCalls.Snapshot>> watcher = Optional.empty();
     private TableCalls.Snapshot shown = TableCalls.Snapshot.UNKNOWN;
 
@@ -44,7 +46,9 @@ final class TableStatus {
             final String group,
             final TableRoom room,
             final LockReplica<TableState, Change, Outcome> replica,
-            final RingWatch<?> watch) {
+            final RingWatch<?> watch,
+            final TableRequests requests) {
+        this.requests = requests;
         this.node = node;
         this.group = group;
         this.room = room;
@@ -85,11 +89,12 @@ final class TableStatus {
             return new LockTable.State(Role.SUSPENDED, List.of(), 0);
         }
 
-        final List<NodeId> holders = view.state().owners(key).stream()
-                .limit(view.state().holders(key).size())
+        final TableState state = requests.withoutUnlocked(view.state(), key);
+        final List<NodeId> holders = state.owners(key).stream()
+                .limit(state.holders(key).size())
                 .map(replica.client.reception()::nodeOf)
                 .toList();
-        return new LockTable.State(replica.role(), holders, view.state().requests(key) - holders.size());
+        return new LockTable.State(replica.role(), holders, state.requests(key) - holders.size());
     }
 
     void tellLeader(final Consumer<Supplier<Optional<Leader>>> client) {

@@ -49,7 +49,7 @@ final class LastChangesTest {
     }
 
     private static LastChanges.Touched of(final String key) {
-        return new LastChanges.Touched(key, new Owner(new GroupMember(NodeId.of(1), 1), 1), false);
+        return new LastChanges.Touched(key, new Owner(new GroupMember(NodeId.of(1), 1), 1), false, null);
     }
 
     private static Place at(final long index) {

@@ -32,7 +32,15 @@ final class LeavingHolderTest {
 
     private void hold(final SimulatedCluster cluster) {
         final PerNode<LockTable.Command> tables = cluster.spawnOnEach("table", node -> LockTable.create(node, "it"));
-        cluster.start().awaitOneRing();
+        // After a restart, the table must wait for the holders from before.
+        cluster.start()
+                .awaitOneRing()
+                .runFor(SOON)
+                .crash(1)
+                .crash(2)
+                .crash(3)
+                .start()
+                .awaitOneRing();
         locks = LockType.handleOf(tables.on(1));
         final NotHeld early = (NotHeld) cluster.await(locks.acquireWithin("a", EXCLUSIVE, SOON), A_WHILE);
         assertThat(early.reason()).isEqualTo(LockTable.Reason.NOT_SERVING);
