@@ -13,6 +13,7 @@ import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
+import io.totemic.map.data.Sums;
 import io.totemic.payload.FixedFields;
 import io.totemic.payload.SerializedPayloads;
 import io.totemic.payload.UnknownFields;
@@ -172,6 +173,31 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
                 .filter(fields -> put.condition().equals(Condition.ABSENT) && fields.haveBeenMet())
                 .map(fields -> Bytes.of(fields.carryOverFromOrigin(put.value(), visible.content())))
                 .orElse(visible);
+    }
+
+    /**
+     * Lets the replicas add to an entry, and return the former one.
+     *
+     * @throws NotDoneException if the values are not of type Long, or their codec stores them in another way
+     */
+    EncodedWrites addition(final K key, final Bytes addend, final Lifetime ifNew) {
+        if (!readsSums()) {
+            throw new NotDoneException(
+                    Reason.REFUSED, "add needs a map with values of type Long and no codec of its own: use update");
+        }
+        final EncodedKey encoded = key(key);
+        return EncodedWrites.of(
+                        encoded,
+                        new Change(encoded.bytes(), Condition.ANY, Change.Action.ADD, addend, ifNew.ticks(), false))
+                .wantingFormer();
+    }
+
+    private boolean readsSums() {
+        try {
+            return decode(values, Sums.bytesOf(1)) instanceof Long one && one == 1;
+        } catch (final RuntimeException otherType) {
+            return false;
+        }
     }
 
     static Change removal(final EncodedKey key) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -119,7 +120,11 @@ public final class FunctionLine {
     /** The functions up to this one have a round each, because their shared write was refused. */
     private long aloneUpTo;
 
-    private boolean needsRead = true;
+    private boolean needsRead;
+
+    /** Functions that have left {@link #entry} as it is. A read that finds it again answers them. */
+    private List<FunctionPass.Step> unconfirmed = List.of();
+
     private KeyFunction<?> asker;
     private Stored entry;
     private FunctionPass pass;
@@ -132,8 +137,10 @@ public final class FunctionLine {
     private Optional<String> endedBecause = Optional.empty();
     private boolean isClosed;
 
-    public FunctionLine(final Port port) {
+    /** {@code knowsEntry} says whether the port has a recent entry before it has read one. */
+    public FunctionLine(final Port port, final boolean knowsEntry) {
         this.port = port;
+        needsRead = !knowsEntry;
     }
 
     public void add(final KeyFunction<?> function) {
@@ -177,6 +184,14 @@ public final class FunctionLine {
         if (isClosed) {
             return;
         }
+        final List<FunctionPass.Step> earlier = unconfirmed;
+        unconfirmed = List.of();
+        if (!earlier.isEmpty() && Objects.equals(versionOf(entry), versionOf(current))) {
+            concludeUnchanged(earlier.stream()
+                    .filter(step -> waiting.containsKey(step.function()))
+                    .toList());
+            return;
+        }
         phase = Phase.DECIDING;
         needsRead = false;
         entry = current;
@@ -188,6 +203,10 @@ public final class FunctionLine {
         pass = begun;
         cancelLimit = functions.size() == 1 ? () -> {} : port.after(PASS_LIMIT, () -> onLate(begun));
         begun.begin(current);
+    }
+
+    private static Place versionOf(final Stored stored) {
+        return stored == null ? null : stored.version();
     }
 
     /** The entry could not be read within the time of the function for which it was asked. */
@@ -245,7 +264,8 @@ public final class FunctionLine {
                 .filter(function -> waiting.get(function) <= askedUpTo)
                 .toList();
         confirmed.forEach(function -> succeed(function, null));
-        beginAgain(confirmed.size() < steps.size());
+        unconfirmed = steps.subList(confirmed.size(), steps.size());
+        beginAgain(!unconfirmed.isEmpty());
     }
 
     private void write(final List<FunctionPass.Step> steps, final List<FunctionPass.Step> changing) {

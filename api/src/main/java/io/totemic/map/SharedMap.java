@@ -78,6 +78,16 @@ public interface SharedMap<K, V> extends AutoCloseable {
     /** Like {@link #update}, with a lifetime for the entry if it is new. */
     CompletionStage<Entry<V>> updateKeepingTtl(K key, Lifetime ifNew, Function<Optional<V>, V> function);
 
+    /**
+     * Adds to the value of an entry, or to 0 if there is none, and completes with the sum. The replicas compute it, so
+     * this costs as little as a put, however many callers compete. The values of the map must be of type {@link Long}.
+     * The call is refused if the sum does not fit into one.
+     */
+    CompletionStage<Long> add(K key, long delta);
+
+    /** Like {@link #add(Object, long)}, with a TTL for the entry if it is new. */
+    CompletionStage<Long> add(K key, long delta, Lifetime ifNew);
+
     /** Removes an entry. Completes with whether there was one. */
     CompletionStage<Boolean> remove(K key);
 

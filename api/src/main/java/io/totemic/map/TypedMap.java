@@ -12,8 +12,10 @@ import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
 import io.totemic.async.SharedHandle;
 import io.totemic.lock.FencedLock;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Sums;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
@@ -157,6 +159,26 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
                         version -> new Entry<>(value, version));
             });
         }));
+    }
+
+    @Override
+    public CompletionStage<Long> add(final K key, final long delta) {
+        return add(key, delta, Lifetime.FOREVER);
+    }
+
+    @Override
+    public CompletionStage<Long> add(final K key, final long delta, final Lifetime ifNew) {
+        Objects.requireNonNull(key, "key");
+        if (ifNew.isWhileHere()) {
+            throw new IllegalArgumentException("a number that all add to cannot end with one of them: give it a TTL");
+        }
+        final Bytes addend = Sums.bytesOf(delta);
+        return send(codec -> codec.addition(key, addend, ifNew), result -> {
+            if (result instanceof MapResult.Written written) {
+                return Sums.of(written.former(), addend).orElseThrow();
+            }
+            throw new NotDoneException(Reason.REFUSED, Sums.REFUSAL);
+        });
     }
 
     @Override

@@ -32,7 +32,7 @@ final class FunctionLineTest {
     private final List<Runnable> timers = new ArrayList<>();
     private final List<Change> writes = new ArrayList<>();
     private final List<Boolean> reads = new ArrayList<>();
-    private final FunctionLine line = new FunctionLine(new Port());
+    private final FunctionLine line = new FunctionLine(new Port(), false);
     private boolean isSent = true;
 
     private final class Port implements FunctionLine.Port, FunctionLine.Attempt {

@@ -10,6 +10,7 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.Sums;
 import io.totemic.replicated.Place;
 
 /**
@@ -33,9 +34,14 @@ public record Edit(
                     (ifVersion != null || Boolean.TRUE.equals(ifExists)) && ttlSeconds == null && !ephemeral;
             action = keepsLifetime ? Change.Action.PUT_KEEPING_LIFETIME : Change.Action.PUT;
         }
-        final boolean isPut = action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME;
+
         Limits.require(key != null, "key is missing");
-        Limits.require(isPut == (value != null), "a put needs a value, and no other action takes one");
+        Limits.require(
+                action.hasValue() == (value != null), "a put or ADD needs a value, and no other action takes one");
+        Limits.require(
+                action != Change.Action.ADD
+                        || (!ephemeral && Sums.of(null, value).isPresent()),
+                "ADD needs a whole number of 64 bits, and cannot be ephemeral");
         Limits.require(ifExists == null || ifVersion == null, "give either ifExists or ifVersion");
         Limits.require(
                 ttlSeconds == null || (ttlSeconds > 0 && ttlSeconds <= TTL_SECONDS_MAX),

@@ -68,7 +68,7 @@ final class RemoteUpdates {
 
     /** Connects one line with the node. */
     private final class Port implements FunctionLine.Port {
-        private final FunctionLine line = new FunctionLine(this);
+        private final FunctionLine line = new FunctionLine(this, false);
         private final LineName name;
         private final EncodedKey key;
 

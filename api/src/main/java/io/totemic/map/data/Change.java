@@ -4,6 +4,8 @@
  */
 package io.totemic.map.data;
 
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import java.util.List;
 
 /**
@@ -31,6 +33,12 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
             }
         }
         return false;
+    }
+
+    /** Whether the replicas of release 0.6 could not make these changes. */
+    @MixedWith(Level.V0_6)
+    public static boolean isAnyAddition(final List<Change> changes) {
+        return changes.stream().anyMatch(change -> change.action == Action.ADD);
     }
 
     /** The same change under other bytes. */
@@ -75,6 +83,13 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
         /** Changes nothing: only the condition counts. */
         CHECK,
         /** Writes the value. An entry that exists keeps its lifetime. */
-        PUT_KEEPING_LIFETIME
+        PUT_KEEPING_LIFETIME,
+        /** Adds the value to that of the entry, or to 0; see {@link Sums}. An entry that exists keeps its lifetime. */
+        ADD;
+
+        /** Whether a change with this action has a value. */
+        public boolean hasValue() {
+            return this == PUT || this == PUT_KEEPING_LIFETIME || this == ADD;
+        }
     }
 }

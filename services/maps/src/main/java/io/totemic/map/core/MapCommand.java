@@ -6,6 +6,9 @@ package io.totemic.map.core;
 
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Fence;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
+import io.totemic.replicated.engine.core.Demanding;
 import java.util.List;
 
 /** A command of the replicated state machine. */
@@ -20,7 +23,14 @@ public sealed interface MapCommand {
      * @param testimony about that token
      */
     record Write(List<Change> changes, long limitBytes, Hints hints, Fence fence, Testimony testimony)
-            implements MapCommand {}
+            implements MapCommand, Demanding {
+
+        @Override
+        @MixedWith(Level.V0_6)
+        public boolean isReadableAt(final Level level) {
+            return level.addsToNumbers() || !Change.isAnyAddition(changes);
+        }
+    }
 
     /**
      * Some time has passed since the previous tick.

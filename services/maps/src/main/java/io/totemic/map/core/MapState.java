@@ -12,6 +12,7 @@ import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Spellings;
 import io.totemic.map.data.Stored;
+import io.totemic.map.data.Sums;
 import io.totemic.memory.core.Padding;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.RareBranch;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -313,7 +315,15 @@ public final class MapState implements MapContent, Timed {
             }
         }
         MapState next = this;
-        for (final Change change : changes) {
+        for (int i = 0; i < changes.size(); i++) {
+            Change change = changes.get(i);
+            if (change.action() == Change.Action.ADD) {
+                final OptionalLong sum = Sums.of(next.entries.get(change.key()), change.value());
+                if (sum.isEmpty()) {
+                    return new Outcome(this, new MapResult.Unmet(i, entries.get(change.key())));
+                }
+                change = change.withValue(Sums.bytesOf(sum.getAsLong()));
+            }
             next = next.with(change, writer, version, write.hints().hasCanonicalKeys());
         }
         if (next.outgrows(this, write)) {
@@ -337,7 +347,7 @@ public final class MapState implements MapContent, Timed {
         final Stored after =
                 switch (change.action()) {
                     case PUT -> new Stored(change.value(), version, endsAtTick, owner);
-                    case PUT_KEEPING_LIFETIME ->
+                    case PUT_KEEPING_LIFETIME, ADD ->
                         before == null
                                 ? new Stored(change.value(), version, endsAtTick, owner)
                                 : new Stored(change.value(), version, before.endsAtTick(), before.owner());

@@ -99,7 +99,8 @@ final class MapCodecs {
             Change.Action.REMOVE,
             Change.Action.TOUCH,
             Change.Action.CHECK,
-            Change.Action.PUT_KEEPING_LIFETIME);
+            Change.Action.PUT_KEEPING_LIFETIME,
+            Change.Action.ADD);
 
     private static final List<Condition.Kind> CONDITIONS = List.of(
             Condition.Kind.ANY,
@@ -248,9 +249,7 @@ final class MapCodecs {
                             kind,
                             kind == Condition.Kind.VERSION || kind == Condition.Kind.OWN_VERSION ? version : null),
                     action,
-                    action == Change.Action.PUT || action == Change.Action.PUT_KEEPING_LIFETIME
-                            ? getBytes(buffer)
-                            : null,
+                    action.hasValue() ? getBytes(buffer) : null,
                     ticks,
                     isOwned));
         }

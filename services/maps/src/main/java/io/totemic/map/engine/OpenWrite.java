@@ -149,6 +149,9 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
 
     @Override
     public Optional<String> refusalOn(final Observation<MapState> replica) {
+        if (!replica.level().addsToNumbers() && Change.isAnyAddition(writes.changes())) {
+            return Optional.of("add needs release 0.7 on all nodes: use update until they are upgraded");
+        }
         return keyTypes.refusalOn(replica.view().state());
     }
 

@@ -103,7 +103,7 @@ final class SessionEntries {
                 && switch (change.action()) {
                     case PUT, TOUCH -> true;
                     case REMOVE, CHECK -> false;
-                    case PUT_KEEPING_LIFETIME ->
+                    case PUT_KEEPING_LIFETIME, ADD ->
                         change.condition().equals(Condition.ABSENT)
                                 || (change.condition().equals(Condition.ANY)
                                         && key.in(state).isEmpty());

@@ -65,7 +65,7 @@ final class Updates<K, V> {
 
     /** Connects one line with the replica. */
     private final class Port implements FunctionLine.Port {
-        private final FunctionLine line = new FunctionLine(this);
+        private final FunctionLine line = new FunctionLine(this, true);
         private final long ticket = parts.turns.newTicket();
         private final LineName name;
         private final EncodedKey key;

@@ -95,7 +95,7 @@ final class OpenWriteTest {
 
     private static MapCommand.Write commandOf(final OpenWrite write, final MapState state) {
         final View<MapState> view = new View<>(state, Place.NONE, Role.SERVING, null, SELF);
-        return (MapCommand.Write)
-                write.command(new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0));
+        return (MapCommand.Write) write.command(
+                new Observation<>(view, false, false, Optional.empty(), Level.CURRENT, 0, 0, 0, 0, Place.NONE));
     }
 }
