@@ -15,7 +15,7 @@ import socket
 import ssl
 import threading
 from dataclasses import dataclass, field
-from typing import Callable
+from typing import Any, Callable
 
 from ._addresses import Addresses
 from ._base import now, start_thread
@@ -55,6 +55,16 @@ class Connection(http.client.HTTPConnection):
         self.refusals = 0
         self.is_new = True
         self.used = now()
+        self._unsent: list[bytes] = []
+
+    def send(self, data: Any) -> None:
+        """Head and body go out together, so that the node wakes once for them."""
+        self._unsent.append(data)
+
+    def getresponse(self) -> http.client.HTTPResponse:
+        request, self._unsent = b"".join(self._unsent), []
+        super().send(request)
+        return super().getresponse()
 
     def has_ended(self) -> bool:
         """An idle connection has something to read if the server has closed it, or has sent a ticket of TLS."""

@@ -9,7 +9,8 @@ import threading
 from ._attachment import Attachment
 from ._claims import LockClaim, Term
 from ._lines import Lines
-from ._writes import Turn, Writes
+from ._turns import Turn
+from ._writes import Writes
 
 
 class Context:

@@ -46,7 +46,8 @@ class Server:
     def post(self, node: int, name: str, fields: Json, limit: float) -> Json:
         """Any failure comes as an answer `not-done`. With 0 as `node`, any node may answer."""
         # Half of a surrogate pair has no UTF-8, and gets the escape that JSON has for it.
-        body = json.dumps(fields, separators=(",", ":"), ensure_ascii=False).encode(errors="backslashreplace")
+        content = fields["calls"] if name == "batch" else fields
+        body = json.dumps(content, separators=(",", ":"), ensure_ascii=False).encode(errors="backslashreplace")
         deadline, hang_ups = now() + limit, self.connections.hang_ups
         for misdirections in itertools.count(1):
             try:
@@ -87,7 +88,9 @@ class Server:
         text = response.read()
         content: Json = {}
         with contextlib.suppress(ValueError, TypeError):
-            content = dict(json.loads(text))
+            parsed = json.loads(text)
+            is_batch = name == "batch" and isinstance(parsed, list)
+            content = {"answer": "batch", "answers": parsed} if is_batch else dict(parsed)
         if "answer" in content:
             return response.status, content
         status = response.status

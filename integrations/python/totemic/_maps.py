@@ -13,7 +13,7 @@ from typing import Any, Callable
 
 from ._base import Json, now, require
 from ._changes import Change
-from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError
+from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError, UnknownOutcomeError
 from ._locks import Lock
 from ._states import State
 from ._values import Entry, entry_of, from_wire, to_wire
@@ -99,6 +99,21 @@ class Map(State):
         if answer["answer"] == "stale-token":
             raise LockLostError(f"map {self.name} has seen a later holder of the lock, so nothing was written")
         return str(answer["version"])
+
+    def add(self, key: object, delta: int = 1, *, ttl: float | None = None) -> int:
+        """Adds to the value, or to 0 if there is no entry, and returns the sum. `ttl` counts only for a new entry.
+
+        The nodes compute the sum, so this costs as little as a put, however many callers compete.
+        """
+        require(type(delta) is int, "delta", delta, "an int")
+        change = Change.put(key, delta, ttl=ttl)._with({"action": "ADD"})
+        answer = self._write("write", {"changes": [change._to_wire()], "returnFormer": True})
+        if answer["answer"] == "unmet":
+            raise NotDoneError("the entry is no whole number, or the sum does not fit into 64 bits", "REFUSED")
+        if not answer["formerKnown"]:
+            raise UnknownOutcomeError("the number was added, but the node could not return the sum")
+        former = entry_of(answer.get("former"))
+        return delta if former is None else int(former.value) + delta
 
     def update(
         self,

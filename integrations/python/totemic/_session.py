@@ -97,8 +97,15 @@ class Place:
         """Other calls wait while this is false, because they would only cost a node in trouble further connections."""
         return self.is_serving and now() < self.answer_due
 
+    # Mixed with 0.6: it refuses the bare name of a fence.
+    def adapted(self, write: Json) -> Json:
+        if "fence" in write and not knows_bare_names(self.version):
+            return {**write, "fence": {key: each for key, each in write["fence"].items() if key != "bareName"}}
+        return write
+
     def post(self, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
-        # Mixed with 0.6: it refuses the bare name of a fence.
-        if "fence" in fields and not knows_bare_names(self.version):
-            fields = {**fields, "fence": {key: each for key, each in fields["fence"].items() if key != "bareName"}}
         return self.server.post(self.node, name, fields, wait + OVERDUE)
+
+    def post_batch(self, calls: list[Json]) -> Json:
+        """The answer has one for each call under `answers`, unless it refuses the whole batch."""
+        return self.server.post(self.node, "batch", {"calls": calls}, CALL_MAX + OVERDUE)

@@ -4,11 +4,14 @@
 
 from __future__ import annotations
 
+import threading
+
 from ._attachment import Attachment
 from ._base import OVERDUE, Json, now
 from ._context import Context
-from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of, refusal
+from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of
 from ._known import LACKING
+from ._turns import Entry, Turn, is_done
 from ._writes import Request, Write
 
 
@@ -100,56 +103,59 @@ class State:
             context.writes.end(write)
 
     def _make(self, write: Write, name: str, fields: Json) -> Json:
-        """Makes a write once. A request lets the state forget all earlier answers, so only one may be under way."""
+        """Makes a write once."""
         write.check_locks()
-        turn = self._context.turn_of(self._path)
-        if not turn.guard.acquire(timeout=max(0, write.deadline - now())):
-            raise NotDoneError(f"an earlier write to {self._path} has not ended")
-        is_nested = turn.is_taken
+        turn, thread = self._context.turn_of(self._path), threading.get_ident()
+        if thread in turn.threads:
+            raise NotDoneError(f"a signal handler must not write to {self._path} within another write", "REFUSED")
         try:
-            if is_nested:
-                raise NotDoneError(f"a signal handler must not write to {self._path} within another write", "REFUSED")
-            turn.is_taken = True
-            while (answer := self._try_to_write(write, name, {self._kind: self.name, **fields})) is None:
+            turn.threads.add(thread)
+            while (answer := self._try_to_write(turn, write, name, {self._kind: self.name, **fields})) is None:
                 pass
-            self._context.writes.on_answered(write)
             return answer
         finally:
-            turn.is_taken = is_nested
-            turn.guard.release()
+            turn.threads.discard(thread)
 
-    def _try_to_write(self, write: Write, name: str, fields: Json) -> Json | None:
-        """None if the state has lost the session, and the write was certainly not made."""
+    def _enter(self, turn: Turn, write: Write, name: str, fields: Json) -> Entry | None:
+        """None if the write repeats one that can no longer be made."""
         if write.repeats is None:
             session, attached = self._attachment.attach(self._path, self._may_create(), write.deadline)
             self._on_exists()
-            request = write.request = Request(name, fields, session, attached, next(self._attachment.numbers))
-        elif write.repeats.request and write.repeats.is_astray and self._is_attached(write.repeats.request):
-            request = write.repeats.request
-        else:
+            with turn.changed:
+                write.request = Request(name, fields, session, attached, next(self._attachment.numbers))
+                return turn.enter(write, write.request)
+        with turn.changed:
+            if not turn.await_idle(write.deadline):
+                raise NotDoneError(f"an earlier write to {self._path} has not ended")
+            write.request = request = write.repeats.request
+            if request and write.repeats.is_astray and request.is_attached(self._path):
+                return turn.enter(write, request)
+            return None
+
+    def _try_to_write(self, turn: Turn, write: Write, name: str, fields: Json) -> Json | None:
+        """None if the state has lost the session, and the write was certainly not made."""
+        entry = self._enter(turn, write, name, fields)
+        if entry is None:
+            self._context.writes.on_answered(write)
             return {"answer": "done"}
-        answer = refusal("NOT_READY", "")
-        may_be_made = False
-        for place in self._attachment.places(write.deadline, request.session):
-            if not self._is_attached(request) or any(lock.is_lost for lock in write.locks):
-                break
-            once = {"number": request.number, "underLock": bool(write.locks)}
-            # This is set first, because a signal may end the call while it waits for the answer.
-            write.is_astray = True
-            answer = place.post(name, {**fields, "session": place.id, "once": once})
-            if answer["answer"] not in ("not-done", "session-ended"):
-                return answer
-            write.is_astray = may_be_made = may_be_made or answer.get("reason") == "UNKNOWN"
-            if not is_passing(answer):
-                break
-        if may_be_made:
+        try:
+            for place in self._attachment.places(write.deadline, entry.request.session):
+                if entry.is_over() or not entry.can_be_sent():
+                    break
+                turn.attempt(entry, place)
+                if entry.is_over():
+                    break
+        finally:
+            turn.leave(entry)
+        answer = entry.answer
+        if is_done(answer):
+            self._context.writes.on_answered(write)
+            return answer
+        if entry.may_be_made:
             raise UnknownOutcomeError(f"the write to {self._path} may or may not have been made: {reason_of(answer)}")
         if not is_passing(answer):
             checked(answer)
         write.check_locks()
-        if self._is_attached(request) or now() >= write.deadline:
+        if entry.request.is_attached(self._path) or now() >= write.deadline:
             raise self._attachment.failure(reason_of(answer))
         return None
-
-    def _is_attached(self, request: Request) -> bool:
-        return request.session.states.get(self._path) is request.attached

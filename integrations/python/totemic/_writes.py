@@ -16,14 +16,6 @@ from ._session import Session
 from ._standing import Standing
 
 
-class Turn:
-    """The right to write to one state. A thread can ask for it twice only from a signal handler."""
-
-    def __init__(self) -> None:
-        self.guard = threading.RLock()
-        self.is_taken = False
-
-
 @dataclass(frozen=True)
 class Request:
     """A write with its number, which counts only for as long as the session stays attached to the state."""
@@ -33,6 +25,9 @@ class Request:
     session: Session
     attached: object
     number: int
+
+    def is_attached(self, state: str) -> bool:
+        return self.session.states.get(state) is self.attached
 
 
 @dataclass(eq=False)
@@ -84,9 +79,11 @@ class Writes:
 
     def on_answered(self, write: Write) -> None:
         """A state that has answered a write refuses all with smaller numbers."""
+        number = write.request.number if write.request else 0
         with self._changed:
             for each in self._open:
-                each.is_astray &= each.state != write.state
+                if each.state == write.state and each.request and each.request.number <= number:
+                    each.is_astray = False
             self.forget_settled()
 
     def forget_settled(self) -> None:
