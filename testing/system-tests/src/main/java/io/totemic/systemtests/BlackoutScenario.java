@@ -44,6 +44,9 @@ final class BlackoutScenario extends Scenario {
             description = "Blackouts in which each disk lost what was not synced; by default ${DEFAULT-VALUE}.")
     private int rounds;
 
+    @Option(names = "--maps", defaultValue = "1", description = "Maps that share the log; by default ${DEFAULT-VALUE}.")
+    private int maps;
+
     @Override
     protected String title() {
         return rounds + " power failures of " + NODES + " processes that write to a durable map, each on its own ext4";
@@ -51,6 +54,9 @@ final class BlackoutScenario extends Scenario {
 
     @Override
     protected void run() throws Exception {
+        ScenarioFailure.unless(
+                maps == 1 || (maps > 1 && !hasLeasedReads),
+                "give --maps 1 with --leased-reads, and at least 1 without");
         ScenarioFailure.unless(LoopDisk.isPossible(), "this needs root, and loop devices");
         try (LoopDisk first = new LoopDisk();
                 LoopDisk second = new LoopDisk();
@@ -76,7 +82,7 @@ final class BlackoutScenario extends Scenario {
 
     private void blackouts(final Ring ring, final List<LoopDisk> disks) throws IOException, InterruptedException {
         final SplittableRandom random = new SplittableRandom(1);
-        final MapWriters writers = new MapWriters(ring, true, hasLeasedReads);
+        final MapWriters writers = new MapWriters(ring, true, hasLeasedReads, maps);
         ring.nodes().forEach(writers::start);
         int counted = 0;
         // The kernel may have just written its cache to a disk. Such a round is checked, and repeated.

@@ -57,7 +57,7 @@ final class MapFaultsScenario extends Scenario {
         }
         try (Hosts hosts = hasLeasedReads ? new Namespaces("totemic-map", NODES) : Hosts.LOOPBACK;
                 Ring ring = new Ring(options, hosts, NODES, options.configuration(hosts, NODES, List.of()))) {
-            final MapWriters writers = new MapWriters(ring, isDurable, hasLeasedReads);
+            final MapWriters writers = new MapWriters(ring, isDurable, hasLeasedReads, 1);
             ring.nodes().forEach(writers::start);
             writers.awaitAnswers();
             for (int round = 0; round < rounds; round++) {

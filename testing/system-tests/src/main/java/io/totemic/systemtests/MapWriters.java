@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
-/** Processes that write to one map without a pause, and what they were answered. */
+/** Processes that write to maps without a pause, and what they were answered. */
 final class MapWriters {
 
     private static final long SERVED_LIMIT_S = 120;
@@ -23,6 +23,7 @@ final class MapWriters {
 
     private final Ring ring;
     private final boolean isDurable;
+    private final int maps;
     private final Map<String, Long> answered = new HashMap<>();
     private final Set<String> harmed = new TreeSet<>();
 
@@ -31,7 +32,8 @@ final class MapWriters {
     private long readsAtOnce;
     private long staleReads;
 
-    MapWriters(final Ring ring, final boolean isDurable, final boolean hasLeasedReads) {
+    MapWriters(final Ring ring, final boolean isDurable, final boolean hasLeasedReads, final int maps) {
+        this.maps = maps;
         this.hasLeasedReads = hasLeasedReads;
         this.ring = ring;
         this.isDurable = isDurable;
@@ -41,7 +43,13 @@ final class MapWriters {
         ring.startChild(
                 "map-member",
                 node,
-                List.of("--durable", String.valueOf(isDurable), "--leased-reads", String.valueOf(hasLeasedReads)));
+                List.of(
+                        "--durable",
+                        String.valueOf(isDurable),
+                        "--leased-reads",
+                        String.valueOf(hasLeasedReads),
+                        "--maps",
+                        String.valueOf(maps)));
     }
 
     /** Waits until each running process has had another answer. */

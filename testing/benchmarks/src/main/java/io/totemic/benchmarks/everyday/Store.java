@@ -42,6 +42,11 @@ interface Store {
     /** Adds one to an entry of the first map. */
     void increment(String key) throws Exception;
 
+    /** The same in the fastest way that the system has. */
+    default void add(final String key) throws Exception {
+        increment(key);
+    }
+
     void takeAndReturnPermit() throws Exception;
 
     /** Sends the number to the node that is in charge of the key, and waits until that has sent it back. */

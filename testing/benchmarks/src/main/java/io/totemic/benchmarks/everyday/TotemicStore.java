@@ -8,12 +8,15 @@ import io.totemic.embedded.EmbeddedNode;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.post.Recipients;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.roles.Entities;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.Lock;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -21,8 +24,14 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 final class TotemicStore implements Store {
     static final String KEY_FILE = "authkey";
 
+    /** This class also runs on the jars of the previous release, as a baseline. */
+    @MixedWith(Level.V0_6)
+    private static final boolean HAS_ADD = Stream.of(ReplicatedMap.class.getMethods())
+            .anyMatch(method -> method.getName().equals("add"));
+
     private final EmbeddedNode node;
     private final List<ConcurrentMap<String, Long>> maps;
+    private final ReplicatedMap<String, Long> counters;
 
     TotemicStore(final Site site, final boolean isDurable) throws IOException {
         node = EmbeddedNode.builder("everyday")
@@ -31,13 +40,14 @@ final class TotemicStore implements Store {
                 .keyFile(site.directory().resolve(KEY_FILE))
                 .stateDirectory(site.stateDirectory())
                 .start();
-        maps = IntStream.range(0, MAPS)
+        final List<ReplicatedMap<String, Long>> opened = IntStream.range(0, MAPS)
                 .mapToObj(map -> isDurable
                         ? node.map("m" + map, String.class, Long.class)
                         : ReplicatedMap.open(
                                 node.totemic(), "m" + map, MapSettings.ofInMemory(String.class, Long.class)))
-                .map(ReplicatedMap::asMap)
                 .toList();
+        maps = opened.stream().map(ReplicatedMap::asMap).toList();
+        counters = opened.get(0);
     }
 
     @Override
@@ -64,6 +74,15 @@ final class TotemicStore implements Store {
     @Override
     public void increment(final String key) {
         maps.get(0).merge(key, 1L, Long::sum);
+    }
+
+    @Override
+    public void add(final String key) {
+        if (HAS_ADD) {
+            counters.add(key, 1).toCompletableFuture().join();
+        } else {
+            increment(key);
+        }
     }
 
     @Override

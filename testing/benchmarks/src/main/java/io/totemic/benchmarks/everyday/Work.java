@@ -13,6 +13,7 @@ enum Work {
     GUARDED("`get` and `put` under one lock, 12 threads", 12),
     MERGE("`merge`, one thread", 1),
     MERGES("`merge` on one key, 48 threads", 48),
+    ADDS("`add` on one key, 48 threads", 48),
     GET("`get`, one thread", 1),
     PUT("`put`, one thread", 1),
     PUTS("`put`, 48 threads, one map", 48),
@@ -26,7 +27,7 @@ enum Work {
     /** The key that {@link #GUARDED} counts on. */
     static final String SOLD = "sold";
 
-    /** The key that {@link #MERGE} and {@link #MERGES} count on. */
+    /** The key that {@link #MERGE}, {@link #MERGES} and {@link #ADDS} count on. */
     static final String HITS = "hits";
 
     final String title;
@@ -63,7 +64,9 @@ enum Work {
 
     /** The key to which each call adds one. */
     Optional<String> counter() {
-        return this == GUARDED ? Optional.of(SOLD) : Optional.of(HITS).filter(key -> this == MERGE || this == MERGES);
+        return this == GUARDED
+                ? Optional.of(SOLD)
+                : Optional.of(HITS).filter(key -> this == MERGE || this == MERGES || this == ADDS);
     }
 
     void call(final Store store, final int thread, final long number) throws Exception {
@@ -71,6 +74,7 @@ enum Work {
             case LOCK, LOCKS -> store.underLock("l" + thread, () -> {});
             case GUARDED -> store.underLock("concert", () -> store.put(0, SOLD, store.get(SOLD) + 1));
             case MERGE, MERGES -> store.increment(HITS);
+            case ADDS -> store.add(HITS);
             case GET -> store.get("k0");
             case PUT, PUTS -> store.put(0, "k" + thread, number);
             case PUTS_8 -> store.put(thread % 8, "k" + thread % 8, number);

@@ -14,6 +14,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.systemtests.harness.Child;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import picocli.CommandLine.Command;
@@ -53,7 +55,10 @@ public final class MapMemberCommand implements Callable<Integer> {
     @Option(names = "--leased-reads", arity = "1", description = "Whether to read under the lease, and check that.")
     private boolean hasLeasedReads;
 
-    private ReplicatedMap<String, Long> map;
+    @Option(names = "--maps", defaultValue = "1", description = "Over how many maps the clients are spread.")
+    private int mapCount;
+
+    private List<ReplicatedMap<String, Long>> maps;
     private ReadChecker reads;
 
     @Override
@@ -64,16 +69,19 @@ public final class MapMemberCommand implements Callable<Integer> {
         final Totemic totemic = Totemic.get(system);
         final MapSettings<String, Long> plain = MapSettings.ofInMemory(String.class, Long.class);
         final MapSettings<String, Long> settings = hasLeasedReads ? plain.withLeasedReads() : plain;
-        map = ReplicatedMap.open(totemic, "counts", isDurable ? settings.durable(LOG_BYTES) : settings);
+        maps = IntStream.range(0, mapCount)
+                .mapToObj(map ->
+                        ReplicatedMap.open(totemic, "counts" + map, isDurable ? settings.durable(LOG_BYTES) : settings))
+                .toList();
         totemic.start(TotemicSettings.of(config, NodeId.of(nodeId)))
                 .toCompletableFuture()
                 .get();
         if (hasLeasedReads) {
-            reads = new ReadChecker(map, configFile.resolveSibling("highest-place"));
+            reads = new ReadChecker(maps.get(0), configFile.resolveSibling("highest-place"));
             Child.listenerThread().execute(reads::run);
         }
-        for (int client = 0; client < CLIENTS; client++) {
-            beginCount();
+        for (int client = 0; client < Math.max(CLIENTS, mapCount); client++) {
+            beginCount(maps.get(client % mapCount));
         }
         Child.obey(this::execute);
         system.terminate();
@@ -81,21 +89,25 @@ public final class MapMemberCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void beginCount() {
+    private void beginCount(final ReplicatedMap<String, Long> map) {
         final String key = UUID.randomUUID().toString();
-        follow(key, 1, map.put(key, 1L).thenApply(Optional::of));
+        follow(map, key, 1, map.put(key, 1L).thenApply(Optional::of));
     }
 
-    private void follow(final String key, final long count, final CompletionStage<Optional<Place>> write) {
+    private void follow(
+            final ReplicatedMap<String, Long> map,
+            final String key,
+            final long count,
+            final CompletionStage<Optional<Place>> write) {
         write.whenComplete((version, failure) -> {
             if (failure != null) {
-                beginCount();
+                beginCount(map);
             } else if (version.isEmpty()) {
                 Child.report("UNMET " + key);
-                beginCount();
+                beginCount(map);
             } else {
                 Child.report("WRITTEN " + key + " " + count);
-                final Runnable next = () -> follow(key, count + 1, map.replace(key, version.get(), count + 1));
+                final Runnable next = () -> follow(map, key, count + 1, map.replace(key, version.get(), count + 1));
                 if (hasLeasedReads) {
                     reads.onSeen(version.get());
                     CompletableFuture.delayedExecutor(
@@ -113,10 +125,12 @@ public final class MapMemberCommand implements Callable<Integer> {
             throw Child.unknown(words);
         }
         final StringBuilder line = new StringBuilder("COUNTS");
-        map.read().toCompletableFuture().get().toMap().forEach((key, entry) -> line.append(' ')
-                .append(key)
-                .append(' ')
-                .append(entry.value()));
+        for (final ReplicatedMap<String, Long> map : maps) {
+            map.read().toCompletableFuture().get().toMap().forEach((key, entry) -> line.append(' ')
+                    .append(key)
+                    .append(' ')
+                    .append(entry.value()));
+        }
         Child.report(line.toString());
     }
 }
