@@ -104,6 +104,7 @@ class CpgActorTest {
                 new Cpg.GetGroups(new CompletableFuture<>()),
                 new Cpg.GetCounters(new CompletableFuture<>()),
                 new Cpg.LookAfterStalled(),
+                new Cpg.IfNobodyHasLeft("g", () -> {}),
                 new Cpg.CapacityReturned(member),
                 new Cpg.WatchMember(new GroupMember(NodeId.of(1), 99), () -> {}),
                 new Cpg.LeaveAll(TestInbox.<Done>create().getRef()),

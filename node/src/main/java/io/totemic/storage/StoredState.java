@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
@@ -70,6 +71,12 @@ public record StoredState(
         final RosterFile roster = new RosterFile(files, self);
         final LivesFile livesFile = new LivesFile(files, self);
         final boolean hasDurableState;
+        final boolean isFirstStart = Stream.of(
+                        FileRingIdStore.fileOf(files, self),
+                        roster.marker(),
+                        FilePromiseStore.fileOf(files, self),
+                        FilePromiseStore.fileForClients(files, self))
+                .allMatch(file -> file.condition() == FileCondition.ABSENT);
         try {
             hasDurableState = !RecordFiles.namesOn(replicas).isEmpty();
             final Optional<String> foreign = foreignness(roster, config);
@@ -97,7 +104,7 @@ public record StoredState(
                         executors,
                         cluster -> hasDataOf(cluster, lives.all(), hasDurableState)),
                 lives,
-                new FilePromiseStore(files, self, executors));
+                new FilePromiseStore(files, self, isFirstStart && !hasDurableState, executors));
     }
 
     /**

@@ -175,6 +175,15 @@ final class StoredStateTest {
     }
 
     @Test
+    void shouldTakeOnlyAnEmptyDirectoryForAFirstStart() throws IOException {
+        assertThat(open(StateFiles.in(directory)).promises().isFirstStart()).isTrue();
+        final StateFiles files = copyOf("d4f8d159");
+        Files.deleteIfExists(directory.resolve("promise_1"));
+
+        assertThat(open(files).promises().isFirstStart()).isFalse();
+    }
+
+    @Test
     void shouldNoticeEachFlippedBit() throws IOException {
         final StateFiles files = copyOf("d4f8d159");
         open(files).rosters().store(RECORD, () -> {});

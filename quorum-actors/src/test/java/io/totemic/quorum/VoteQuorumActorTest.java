@@ -105,6 +105,11 @@ class VoteQuorumActorTest {
         }
 
         @Override
+        public boolean isFirstStart() {
+            return false;
+        }
+
+        @Override
         public long load() {
             return 12;
         }

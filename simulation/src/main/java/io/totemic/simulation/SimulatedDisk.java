@@ -211,6 +211,12 @@ final class SimulatedDisk {
                 }
 
                 @Override
+                public boolean isFirstStart() {
+                    // This disk loses only all its files together.
+                    return storedPromisesNs[0] == 0;
+                }
+
+                @Override
                 public long load() {
                     return storedPromisesNs[file];
                 }

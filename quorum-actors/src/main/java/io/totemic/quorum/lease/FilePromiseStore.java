@@ -29,14 +29,25 @@ public final class FilePromiseStore implements PromiseStore {
     private final RepeatedWrite writes;
 
     private final PromiseStore forClients;
+    private final boolean isFirstStart;
 
     /** The store of this node. */
-    public FilePromiseStore(final StateFiles files, final NodeId node, final WriteExecutors executors) {
-        this(fileOf(files, node), new FilePromiseStore(fileForClients(files, node), null, executors), executors);
+    public FilePromiseStore(
+            final StateFiles files, final NodeId node, final boolean isFirstStart, final WriteExecutors executors) {
+        this(
+                fileOf(files, node),
+                new FilePromiseStore(fileForClients(files, node), null, isFirstStart, executors),
+                isFirstStart,
+                executors);
     }
 
-    private FilePromiseStore(final CheckedFile file, final PromiseStore forClients, final WriteExecutors executors) {
+    private FilePromiseStore(
+            final CheckedFile file,
+            final PromiseStore forClients,
+            final boolean isFirstStart,
+            final WriteExecutors executors) {
         this.file = file;
+        this.isFirstStart = isFirstStart;
         this.forClients = forClients == null ? this : forClients;
         writes = new RepeatedWrite(file.toString(), executors, QUORUM);
     }
@@ -54,6 +65,11 @@ public final class FilePromiseStore implements PromiseStore {
     /** The file of this node. */
     public static CheckedFile fileOf(final StateFiles files, final NodeId node) {
         return new CheckedFile(files, "promise_" + node, Long.BYTES);
+    }
+
+    @Override
+    public boolean isFirstStart() {
+        return isFirstStart;
     }
 
     @Override

@@ -66,6 +66,7 @@ public final class LeaseKeeper {
                 environment.settings(),
                 environment.store().load(),
                 environment.store().forClients().load(),
+                environment.store().isFirstStart(),
                 environment.lifeOf(),
                 time.nowNs());
         detector = new FailureDetector(environment.settings().self(), environment.lifeOf());

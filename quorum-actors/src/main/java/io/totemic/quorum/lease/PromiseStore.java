@@ -10,6 +10,9 @@ public interface PromiseStore {
     /** The stored time in ns; 0 if there is none. */
     long load();
 
+    /** Whether nothing on the disk shows that the node has run before. A missing promise alone does not prove that. */
+    boolean isFirstStart();
+
     /** Stores a time, and then runs {@code onDone} on any thread. Not called again before that. */
     void store(long promiseNs, Runnable onDone);
 

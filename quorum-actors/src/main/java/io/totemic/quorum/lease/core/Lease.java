@@ -137,13 +137,14 @@ public final class Lease {
             final LeaseSettings settings,
             final long storedNs,
             final long storedForClientsNs,
+            final boolean isFirstStart,
             final ToLongFunction<NodeId> lifeOf,
             final long nowNs) {
         this.settings = settings;
         this.lifeOf = lifeOf;
         wanted = settings;
         startedNs = nowNs;
-        isUnused = storedNs == 0;
+        isUnused = isFirstStart;
         longest = new LongestPromise(storedNs, settings.consensusNs(), nowNs);
         ofClients = new ClientLeases(settings.clientLeaseNs(), storedForClientsNs, nowNs);
         // The file may have been lost.

@@ -89,7 +89,8 @@ class LeaseTest {
         switch (input[0]) {
             case "start" -> {
                 settings = settings(1200, Long.parseLong(input[1]));
-                lease = new Lease(settings, Long.parseLong(input[2]) * MS, 0, NodeId::value, nowNs);
+                lease = new Lease(
+                        settings, Long.parseLong(input[2]) * MS, 0, input[2].equals("0"), NodeId::value, nowNs);
                 lease.onTimeouts(settings.tokenNs(), settings.consensusNs());
                 detector = new FailureDetector(SELF, NodeId::value);
                 pulses = new Pulses(1, lease, detector);
