@@ -177,7 +177,7 @@ final class Hold implements Stay {
 
     /** Releases the lock. Unless it is free at once, waits until the cluster has taken note of that, or cannot. */
     void release(final boolean wasHeld) {
-        final boolean isFreeAtOnce = wasHeld && held.isFreeAtOnce();
+        final boolean isFreeAtOnce = wasHeld && held.prepareRelease();
         isLeftInOrder = wasHeld;
         onTold(false);
         held.release();

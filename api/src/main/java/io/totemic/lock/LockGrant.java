@@ -43,8 +43,11 @@ public interface LockGrant {
     /** The lock passes on when the writes of its term are over. */
     void release();
 
-    /** Whether the lock is refused to nobody once {@link #release} has returned, even before {@link #whenOver}. */
-    default boolean isFreeAtOnce() {
+    /**
+     * Called just before {@link #release}. Returns whether the lock is refused to nobody once that has returned, even
+     * before {@link #whenOver}. If so, later writes do not delay the release.
+     */
+    default boolean prepareRelease() {
         return false;
     }
 

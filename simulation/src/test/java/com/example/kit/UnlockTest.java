@@ -91,6 +91,21 @@ final class UnlockTest {
                 .isTrue();
     }
 
+    @SimulatedTest(seeds = 4)
+    void shouldFindItFreeAlthoughASlowWriteFollowsTheUnlock(final SimulatedCluster cluster) {
+        final var map = cluster.start().awaitOneRing().coordinator(1).map("m", String.class, Long.class);
+        cluster.await(map.put("k", 0L), MINUTE);
+        cluster.all().forEach(node -> cluster.act(new Action.SlowDisk(node, 200_000_000L)));
+
+        assertThat(isFreeOn(cluster, 1, lock -> {
+                    lock.lock();
+                    lock.unlock();
+                    final var unused = map.put("k", 1L);
+                    return lock.tryLock();
+                }))
+                .isTrue();
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldFindItFreeOnAClient(final SimulatedCluster cluster) {
         cluster.keepOn(1, 2, 3);

@@ -83,6 +83,7 @@ final class Caller implements LockGrant, LockEngine.News {
     private volatile Place token;
     private volatile OpenTerm term;
     private volatile boolean isDowngrading;
+    private volatile boolean isFreeAtOnce;
     private volatile boolean wasSuspended;
 
     /** Null unless the lock is granted. */
@@ -164,12 +165,18 @@ final class Caller implements LockGrant, LockEngine.News {
     }
 
     @Override
-    public boolean isFreeAtOnce() {
+    public boolean prepareRelease() {
         final Tenure confirmed = tenure;
-        return confirmed != null
+        isFreeAtOnce = confirmed != null
                 && confirmed.isVouching()
                 && confirmed.isInForce()
                 && term.openWrites().whenOver().isDone();
+        return isFreeAtOnce;
+    }
+
+    /** Whether its owner was told that the release waits for nothing. Any write that is open now has come later. */
+    boolean isFreeAtOnce() {
+        return isFreeAtOnce;
     }
 
     @Override

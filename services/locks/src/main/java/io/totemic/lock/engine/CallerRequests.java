@@ -64,7 +64,9 @@ final class CallerRequests {
     }
 
     void onWithdraw(final Caller caller) {
-        if (claims.isOpen(caller)) {
+        if (caller.isFreeAtOnce()) {
+            withdraw(caller);
+        } else if (claims.isOpen(caller)) {
             replica.afterWrites(caller.number(), () -> withdraw(caller));
         }
     }
