@@ -12,6 +12,7 @@ import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.cpg.Cpg;
 import io.totemic.journal.NodeJournal;
+import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.ReloadResult;
@@ -23,7 +24,6 @@ import io.totemic.settings.NodeSettings;
 import io.totemic.spi.Encryption;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
-import io.totemic.totem.DiskMarks;
 import io.totemic.totem.reload.Reloading;
 import java.time.Duration;
 import java.util.Objects;
@@ -248,7 +248,7 @@ final class ServicesFacade implements NodeServices {
     }
 
     @Override
-    public DiskMarks disks() {
+    public DiskReports disks() {
         return protocolActors.getNow(null).disks();
     }
 

@@ -13,6 +13,7 @@ import io.totemic.config.ClusterConfig;
 import io.totemic.config.NodeConfig;
 import io.totemic.journal.NodeJournal;
 import io.totemic.memory.StateBudget;
+import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.InvariantViolation;
 import io.totemic.protocol.PrimaryRule;
 import io.totemic.protocol.ReloadResult;
@@ -21,7 +22,6 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
-import io.totemic.totem.DiskMarks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +134,7 @@ public interface NodeServices extends TotemicNode.Services {
     void renewRing(RingId ring, long leastSeq);
 
     /** How far the disks of all nodes have got. Known when the node has started. */
-    DiskMarks disks();
+    DiskReports disks();
 
     /** Says how young a ring must be for replicas. Known when the node has started. */
     RingCalendar calendar();

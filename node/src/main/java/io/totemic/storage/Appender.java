@@ -71,7 +71,7 @@ final class Appender {
     private final ArrayDeque<Append> open = new ArrayDeque<>();
 
     private Stage stage = Stage.UNUSABLE;
-    private IOException failure;
+    private Throwable failure;
     private int salt;
     private long end;
     private boolean mayShare;
@@ -143,7 +143,8 @@ final class Appender {
             tasks.accept(file -> {
                 try {
                     write(file);
-                } catch (final IOException e) {
+                } catch (final IOException | RuntimeException | Error e) {
+                    // Whatever has failed, the file now lacks bytes, and no later ones may follow.
                     onFailed(e);
                 }
                 return null;
@@ -201,7 +202,7 @@ final class Appender {
     }
 
     /** The log keeps its parts of this file until the file is replaced. */
-    private void onFailed(final IOException cause) {
+    private void onFailed(final Throwable cause) {
         final List<Append> failed;
         synchronized (this) {
             stage = Stage.UNUSABLE;

@@ -76,6 +76,7 @@ final class NodeLog {
 
     // Used by the task that writes, and by the one that reads before it.
     private final Object reading = new Object();
+    private boolean isRead;
     private RecordFile file;
     private long number;
     private long grownBytes;
@@ -95,7 +96,7 @@ final class NodeLog {
      */
     Optional<String> readRest(
             final String name, final int salt, final long position, final Consumer<ByteSource> records) {
-        read();
+        read(false);
         final List<byte[]> rest;
         final String problem;
         synchronized (this) {
@@ -113,9 +114,10 @@ final class NodeLog {
                 : Optional.of("its last writes went to " + disk.pathOf(NAME) + ", which " + problem);
     }
 
-    private void read() {
+    /** An error of the disk may pass, so the log is tried again until it is about to be changed. */
+    private void read(final boolean isLastTry) {
         synchronized (reading) {
-            if (file != null) {
+            if (isRead) {
                 return;
             }
             final RecordFile found = new RecordFile(disk, NAME, this);
@@ -137,6 +139,7 @@ final class NodeLog {
                 problem = "a part is longer than its record";
             }
             file = found;
+            isRead = isLastTry || found.fault() != RecordFile.Fault.UNREADABLE;
             synchronized (this) {
                 inherited = parts;
                 damage = problem;
@@ -272,7 +275,7 @@ final class NodeLog {
                 grownBytes += record.length;
             }
             return true;
-        } catch (final IOException | IllegalStateException e) {
+        } catch (final IOException | RuntimeException | OutOfMemoryError e) {
             // The states write to their own files meanwhile, and report a disk that fails.
             REPLICA.debug("{} cannot be written: {}", disk.pathOf(NAME), e.toString());
             isReplacementDue = true;
@@ -289,7 +292,7 @@ final class NodeLog {
 
     /** The tails include the parts that wait. */
     private void replace() throws IOException {
-        read();
+        read(true);
         dropInheritedInVain();
         final List<LogPart> carried = new ArrayList<>();
         synchronized (this) {
@@ -340,6 +343,10 @@ final class NodeLog {
                 file.delete();
             } else if (file != null) {
                 file.close();
+                if (!isAbandoned) {
+                    REPLICA.info(
+                            "{} stays, because it has writes that the files of some states lack", disk.pathOf(NAME));
+                }
             }
         } catch (final IOException | IllegalStateException e) {
             REPLICA.debug("{} is left as it is: {}", disk.pathOf(NAME), e.toString());
@@ -348,7 +355,7 @@ final class NodeLog {
 
     /** A damaged log is kept for the operator. */
     private boolean isUnneeded() throws IOException {
-        read();
+        read(true);
         dropInheritedInVain();
         synchronized (this) {
             return tails.isEmpty() && inherited.isEmpty() && (damage.isEmpty() || !isReplacementDue);

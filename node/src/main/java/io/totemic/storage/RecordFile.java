@@ -61,6 +61,16 @@ public final class RecordFile {
         FileBytes of(FileBytes stored) throws IOException;
     }
 
+    /** Why the last read has found the file damaged. */
+    public enum Fault {
+        /** Its bytes are wrong, or it is not damaged. */
+        OTHER,
+        /** The disk has refused to read it. */
+        UNREADABLE,
+        /** Its own bytes are intact, but those in the log are not. */
+        LOG
+    }
+
     /** With which a file is kept that could not be trusted. */
     public static final String DAMAGED_ENDING = ".damaged";
 
@@ -86,6 +96,7 @@ public final class RecordFile {
     /** Under which the present file is kept when it is replaced; empty if it is not. */
     private String keptEnding = "";
 
+    private Fault fault = Fault.OTHER;
     private Runnable onProgress = () -> {};
 
     /** Refers to this file without opening it. */
@@ -134,10 +145,12 @@ public final class RecordFile {
 
     private Found readThrough(final View view, final Consumer<ByteSource> records) {
         Found found;
+        fault = Fault.OTHER;
         try {
             found = disk.exists(name) ? readExisting(view, records) : new Found(Condition.ABSENT, "");
         } catch (final IOException e) {
             found = new Found(Condition.DAMAGED, e.toString());
+            fault = Fault.UNREADABLE;
         }
         keptEnding = found.condition() == Condition.DAMAGED ? DAMAGED_ENDING : "";
         return found;
@@ -155,10 +168,15 @@ public final class RecordFile {
             if (found.condition() == Condition.DAMAGED || !header.orElseThrow().isContinued()) {
                 return found;
             }
-            return log.readRest(name, header.orElseThrow().salt(), readBytes.get(), records)
-                    .map(damage -> new Found(Condition.DAMAGED, damage))
-                    .orElse(found);
+            final Optional<String> ofLog =
+                    log.readRest(name, header.orElseThrow().salt(), readBytes.get(), records);
+            fault = ofLog.isPresent() ? Fault.LOG : Fault.OTHER;
+            return ofLog.map(damage -> new Found(Condition.DAMAGED, damage)).orElse(found);
         }
+    }
+
+    public Fault fault() {
+        return fault;
     }
 
     /** Tells this file from the earlier ones of its name. Known after {@link #replace}. */
@@ -286,7 +304,7 @@ public final class RecordFile {
 
     private void replace(final RecordFormat newFormat, final byte[] first, final FurtherRecords further)
             throws IOException {
-        if (!keptEnding.isEmpty()) {
+        if (!keptEnding.isEmpty() && fault != Fault.UNREADABLE) {
             final String ending = keptEnding;
             keptEnding = "";
             try {
@@ -313,6 +331,7 @@ public final class RecordFile {
             disk.rename(name, kept);
         }
         keptEnding = "";
+        fault = Fault.OTHER;
         disk.rename(next, name);
         disk.syncDirectory();
         log.release(name);

@@ -16,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -217,6 +218,55 @@ final class NodeLogTest {
 
         assertThat(read("a")).isEqualTo("a12 DAMAGED");
         assertThat(directory.resolve("log.damaged")).exists();
+    }
+
+    @Test
+    void shouldReadTheLogAgainAfterTheDiskHasRefusedThat() throws IOException {
+        store(a, "3");
+        restart();
+        final Path aside = Files.move(log(), directory.resolve("aside"));
+        Files.createDirectory(log());
+        final var whileRefused = b.submit(file -> file.read(record -> {}).condition());
+        runTasks();
+        Files.delete(log());
+        Files.move(aside, log());
+        replace(b, "B");
+        store(b, "1");
+
+        assertThat(whileRefused).isCompletedWithValue(RecordFile.Condition.DAMAGED);
+        assertThat(read("a")).isEqualTo("a123");
+    }
+
+    @Test
+    void shouldReplaceAFileThatCannotBeOpened() throws IOException {
+        restart();
+        final Path path = directory.resolve(RecordFiles.nameOf("a"));
+        Files.delete(path);
+        Files.createDirectory(path);
+        a.submit(file -> file.read(record -> {}));
+        replace(a, "A");
+
+        assertThat(read("a")).isEqualTo("A");
+        assertThat(directory.resolve(RecordFiles.nameOf("a") + ".damaged")).exists();
+    }
+
+    @Test
+    void shouldStoreNothingBehindACheckpointThatHasRunOutOfMemory() {
+        final AtomicBoolean isShort = new AtomicBoolean(true);
+        a.submit(file -> {
+            file.onProgress(() -> {
+                if (isShort.getAndSet(false)) {
+                    throw new OutOfMemoryError("planted");
+                }
+            });
+            return null;
+        });
+        final CompletionStage<Void> first = append(a, "-".repeat(LOG_BYTES));
+        runTasks();
+        final CompletionStage<Void> second = append(a, "+".repeat(LOG_BYTES));
+        runTasks();
+
+        assertThat(List.of(first, second)).allSatisfy(each -> assertThat(each).isCompletedExceptionally());
     }
 
     @Test

@@ -4,6 +4,7 @@
  */
 package io.totemic.totem;
 
+import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
@@ -19,17 +20,10 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * Where the replicas of a node say how far its disk has got, and hear the same of all disks. The marks go straight
- * from the thread of a disk to the ring loop, and from there to a listener. So no replica wakes for a mark that
- * confirms nothing. Safe from any thread.
+ * Takes the marks straight from the thread of a disk to the ring loop, and from there to a listener. So no replica
+ * wakes for a mark that confirms nothing.
  */
-public final class DiskMarks {
-
-    /** Runs on the ring loop or on the thread of a disk, and must only pass the news on. */
-    public interface Listener {
-        /** The disk of this node has the entries of the round up to this index. */
-        void onStored(NodeId node, long index);
-    }
+public final class DiskMarks implements DiskReports {
 
     /** A mark of this node, and the members that wait for it. */
     record Own(RingId ringId, DiskReceipt.Mark mark, NodeSet waiters) {}
@@ -58,7 +52,7 @@ public final class DiskMarks {
         return tracker;
     }
 
-    /** Passes all later marks of this round to the listener. Returns what ends that. */
+    @Override
     public Runnable listen(final RingId ringId, final DiskReceipt.Round round, final Listener listener) {
         final Key key = new Key(ringId, round);
         listeners.merge(key, List.of(listener), (others, one) -> Stream.concat(others.stream(), one.stream())
@@ -70,7 +64,7 @@ public final class DiskMarks {
         });
     }
 
-    /** The disk of this node has reached this mark. The other members hear of it while the ring lasts. */
+    @Override
     public void onStored(final RingId ringId, final DiskReceipt.Mark mark, final NodeSet waiters) {
         waiting.add(new Own(ringId, mark, waiters));
         if (!isTrackerTold.getAndSet(true)) {

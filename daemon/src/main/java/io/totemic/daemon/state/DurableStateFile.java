@@ -27,13 +27,14 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, String problem) {
     /** Reads a whole file of this node, and checks each record. Changes nothing. */
-    static DurableStateFile read(final Path path, final NodeId node) {
+    static DurableStateFile read(final Path path, final NodeId node, final boolean isInUse) {
         final List<StateLabel> label = new ArrayList<>();
         final AtomicLong records = new AtomicLong();
         final AtomicLong epoch = new AtomicLong();
         String problem;
         try {
-            final RecordFile.Found found = open(path).readAsMigrated(node, record -> {
+            final RecordFile file = open(path);
+            final RecordFile.Found found = file.readAsMigrated(node, record -> {
                 if (label.isEmpty()) {
                     label.add(StateLabel.decode(record.takeRest()));
                     epoch.set(label.get(0).version().epoch());
@@ -42,7 +43,11 @@ record DurableStateFile(Path path, Optional<StateLabel> label, long epoch, Strin
                     LogEntry.read(record, entry -> epoch.set(entry.version().epoch()));
                 }
             });
-            problem = found.condition() == RecordFile.Condition.DAMAGED ? "is damaged: " + found.detail() : "";
+            // A running node changes its log while that is read.
+            final boolean isInDoubt = file.fault() == RecordFile.Fault.LOG && isInUse;
+            problem = found.condition() == RecordFile.Condition.DAMAGED && !isInDoubt
+                    ? "is damaged: " + found.detail()
+                    : "";
         } catch (final IllegalArgumentException | IllegalStateException unknown) {
             problem = "cannot be used: " + unknown.getMessage();
         }

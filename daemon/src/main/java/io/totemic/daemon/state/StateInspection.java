@@ -56,7 +56,7 @@ public final class StateInspection {
                 lives.condition(),
                 String.join(", ", lives.lives().keySet()));
         for (final Path path : folder.stateFiles()) {
-            describe(DurableStateFile.read(path, folder.node()), roster.identity(), lives.lives());
+            describe(DurableStateFile.read(path, folder.node(), folder.isInUse()), roster.identity(), lives.lives());
         }
         final Optional<String> foreign = configFile.flatMap(known -> StoredState.foreignness(file, known.config()));
         if (foreign.isPresent() && folder.stateFiles().isEmpty()) {

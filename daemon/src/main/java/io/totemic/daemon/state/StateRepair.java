@@ -46,7 +46,7 @@ final class StateRepair implements AutoCloseable {
     /** The node forgets its cluster, and its durable states belong to the next one that it is part of. */
     void adopt() throws IOException {
         final List<DurableStateFile> files = folder.stateFiles().stream()
-                .map(path -> DurableStateFile.read(path, folder.node()))
+                .map(path -> DurableStateFile.read(path, folder.node(), false))
                 .toList();
         for (final DurableStateFile file : files) {
             if (!file.problem().isEmpty()) {
@@ -78,7 +78,7 @@ final class StateRepair implements AutoCloseable {
             throw new IOException("node " + folder.node() + " does not know its cluster: leave out --foreign");
         }
         for (final Path path : folder.stateFiles()) {
-            if (!DurableStateFile.read(path, folder.node()).cluster().equals(own)) {
+            if (!DurableStateFile.read(path, folder.node(), false).cluster().equals(own)) {
                 DurableStateFile.makeWhole(path);
                 move(path);
             }

@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.engine;
 
+import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
@@ -17,19 +18,18 @@ import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.Round;
 import io.totemic.replicated.engine.core.Rounds;
 import io.totemic.replicated.engine.core.Version;
-import io.totemic.totem.DiskMarks;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A replica's use of the {@link DiskMarks} of its node: it reports its own syncs, and collects those of all disks for
+ * A replica's use of the {@link DiskReports} of its node: it reports its own syncs, and collects those of all disks for
  * the current round. It wakes the replica only if enough disks are beyond what is confirmed. The core then decides.
  */
 final class DiskLine {
 
     /** The marks of one round. Safe from any thread. */
-    private final class Tally implements DiskMarks.Listener {
+    private final class Tally implements DiskReports.Listener {
         private final Round round;
         private final Map<NodeId, Long> indexes = new TreeMap<>();
         private long confirmedIndex;
@@ -86,7 +86,7 @@ final class DiskLine {
     }
 
     private final NodeId self;
-    private final DiskMarks marks;
+    private final DiskReports marks;
     private final Replica core;
     private final boolean mayAllWait;
     private final Runnable wake;
@@ -97,7 +97,7 @@ final class DiskLine {
     private Runnable stopListening = () -> {};
 
     /** {@code wake} must lead to {@link #passOn}. */
-    DiskLine(final NodeId self, final DiskMarks marks, final Replica core, final Usage usage, final Runnable wake) {
+    DiskLine(final NodeId self, final DiskReports marks, final Replica core, final Usage usage, final Runnable wake) {
         this.self = self;
         this.marks = marks;
         this.core = core;
