@@ -63,10 +63,10 @@ public final class RecentEntries {
             note(writes.changes().get(unmet.change()).key(), unmet.current());
         } else if (result instanceof MapResult.Written written) {
             for (final Change change : writes.changes()) {
-                if (change.value() != null) {
-                    note(change.key(), new Stored(change.value(), written.version(), Stored.NEVER, null));
-                } else if (change.action() == Change.Action.REMOVE) {
+                if (change.action() == Change.Action.REMOVE || change.action() == Change.Action.ADD) {
                     note(change.key(), null);
+                } else if (change.value() != null) {
+                    note(change.key(), new Stored(change.value(), written.version(), Stored.NEVER, null));
                 }
             }
         }

@@ -14,6 +14,7 @@ import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.simulation.junit.SimulatedTest;
+import io.totemic.simulation.kit.SimulatedClient;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
 import java.time.Duration;
@@ -70,6 +71,19 @@ final class AddTest {
         cluster.runFor(Duration.ofSeconds(5));
 
         assertThat(cluster.await(map.add("calls", 1, window), MINUTE)).isEqualTo(1);
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldReturnTheSumToAClientThatDrainsItsCounter(final SimulatedCluster cluster) {
+        final SimulatedClient client =
+                cluster.keepOn(1, 2, 3).start().awaitOneRing().client(1);
+        final var counts = countsOf(client.totemic());
+        cluster.await(counts.put("visits", 100L), MINUTE);
+
+        cluster.await(counts.add("visits", 1), MINUTE);
+        assertThat(counts.asMap().replace("visits", 10L)).isEqualTo(101);
+        cluster.await(counts.add("visits", 2), MINUTE);
+        assertThat(counts.asMap().remove("visits")).isEqualTo(12);
     }
 
     @SimulatedTest(seeds = 1)

@@ -5,7 +5,8 @@
 package io.totemic.map.data;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.payload.PlainPayloads;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -16,10 +17,19 @@ public final class Sums {
     /** Why a replica has not made an addition. */
     public static final String REFUSAL = "the entry is no whole number, or the sum does not fit into 64 bits";
 
+    /** A payload from the serializer that Pekko has for longs, without a manifest. The number follows. */
+    private static final Bytes HEADER = Bytes.of(new byte[] {2, 0, 0, 0, 18, 0, 0});
+
+    private static final int BYTES = HEADER.length() + Long.BYTES;
+
     private Sums() {}
 
     public static Bytes bytesOf(final long number) {
-        return Bytes.of(PlainPayloads.ofPrimitive(number));
+        return Bytes.of(ByteBuffer.allocate(BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .put(HEADER.content())
+                .putLong(number)
+                .array());
     }
 
     /** The sum of an entry, or of 0 if that is null, and an addend. Empty if either is no long, or the sum is none. */
@@ -36,8 +46,10 @@ public final class Sums {
     }
 
     private static Optional<Long> longIn(final Bytes value) {
-        return PlainPayloads.toPrimitive(value.content())
-                .filter(Long.class::isInstance)
-                .map(Long.class::cast);
+        return value.length() == BYTES && value.startsWith(HEADER)
+                ? Optional.of(ByteBuffer.wrap(value.content())
+                        .order(ByteOrder.LITTLE_ENDIAN)
+                        .getLong(HEADER.length()))
+                : Optional.empty();
     }
 }
