@@ -134,11 +134,11 @@ class State:
 
     def _try_to_write(self, turn: Turn, write: Write, name: str, fields: Json) -> Json | None:
         """None if the state has lost the session, and the write was certainly not made."""
-        entry = self._enter(turn, write, name, fields)
-        if entry is None:
-            self._context.writes.on_answered(write)
-            return {"answer": "done"}
         try:
+            entry = self._enter(turn, write, name, fields)
+            if entry is None:
+                self._context.writes.on_answered(write)
+                return {"answer": "done"}
             for place in self._attachment.places(write.deadline, entry.request.session):
                 if entry.is_over() or not entry.can_be_sent():
                     break
@@ -146,7 +146,7 @@ class State:
                 if entry.is_over():
                     break
         finally:
-            turn.leave(entry)
+            turn.leave(write)
         answer = entry.answer
         if is_done(answer):
             self._context.writes.on_answered(write)

@@ -59,7 +59,9 @@ class Turn:
         # A thread can come twice only from a signal handler.
         self.threads: set[int] = set()
         self._line: list[Entry] = []
-        self._is_sending = False
+        # The write whose thread is sending, and what that sends.
+        self._sender: Write | None = None
+        self._batch: list[Entry] = []
 
     def enter(self, write: Write, request: Request) -> Entry:
         """The caller has taken the number of a new request under `changed`, and still holds that."""
@@ -68,15 +70,18 @@ class Turn:
         self._line.sort(key=lambda each: each.request.number)
         return entry
 
-    def leave(self, entry: Entry) -> None:
+    def leave(self, write: Write) -> None:
+        """Nobody sends this write from now on. That holds wherever a signal has interrupted its thread."""
         with self.changed:
-            if entry in self._line:
+            if self._sender is write:
+                self._on_answers([refusal("UNKNOWN", "the thread that had sent it was interrupted")] * len(self._batch))
+            for entry in [each for each in self._line if each.write is write]:
                 self._line.remove(entry)
-            entry.may_be_made |= entry.is_under_way
+                entry.may_be_made |= entry.is_under_way
 
     def await_idle(self, deadline: float) -> bool:
         """The caller holds `changed`."""
-        return self.changed.wait_for(lambda: not self._is_sending, deadline - now())
+        return self.changed.wait_for(lambda: self._sender is None, deadline - now())
 
     def attempt(self, entry: Entry, place: Place) -> None:
         """Returns when the write has one more answer or cannot be sent, or at its deadline if others are sending."""
@@ -85,14 +90,17 @@ class Turn:
         while True:
             with self.changed:
                 self.changed.wait_for(
-                    lambda: entry.answers > answers or not self._is_sending, entry.write.deadline - now()
+                    lambda: entry.answers > answers or self._sender is None, entry.write.deadline - now()
                 )
-                if entry.answers > answers or entry.is_over() or self._is_sending or not entry.can_be_sent():
+                if entry.answers > answers or entry.is_over() or self._sender or not entry.can_be_sent():
                     return
                 batch = self._take_batch(place)
                 if not batch:
                     return
-                self._is_sending = True
+                self._batch, self._sender = batch, entry.write
+                for each in batch:
+                    # This is set first, because a signal may end the call while it waits for the answer.
+                    each.is_under_way = each.write.is_astray = True
             self._send(batch, place)
             if entry not in batch and not batch[0].is_over():
                 return
@@ -105,29 +113,27 @@ class Turn:
             if each.is_alone or batch[0].is_alone or size > _BYTES_MAX:
                 break
             batch.append(each)
-        for each in batch:
-            # This is set first, because a signal may end the call while it waits for the answer.
-            each.is_under_way = each.write.is_astray = True
         return batch
 
     def _send(self, batch: list[Entry], place: Place) -> None:
-        answers = [refusal("UNKNOWN", "the thread that had sent it was interrupted")] * len(batch)
-        try:
-            if len(batch) == 1:
-                answers = [place.post(batch[0].request.name, batch[0].call(place))]
-            else:
-                whole = place.post_batch([{"call": each.request.name, **each.call(place)} for each in batch])
-                if whole["answer"] == "not-done" and not is_passing(whole):
-                    whole = refusal("NOT_READY", whole["explanation"])
-                    for each in batch:
-                        each.is_alone = True
-                answers = whole.get("answers", [whole] * len(batch))
-        finally:
-            with self.changed:
-                for each, answer in zip(batch, answers):
-                    self._on_answer(each, answer)
-                self._is_sending = False
-                self.changed.notify_all()
+        if len(batch) == 1:
+            answers = [place.post(batch[0].request.name, batch[0].call(place))]
+        else:
+            whole = place.post_batch([{"call": each.request.name, **each.call(place)} for each in batch])
+            if whole["answer"] == "not-done" and not is_passing(whole):
+                whole = refusal("NOT_READY", whole["explanation"])
+                for each in batch:
+                    each.is_alone = True
+            answers = whole.get("answers", [whole] * len(batch))
+        with self.changed:
+            self._on_answers(answers)
+
+    def _on_answers(self, answers: list[Json]) -> None:
+        for each, answer in zip(self._batch, answers):
+            if each.is_under_way:
+                self._on_answer(each, answer)
+        self.changed.notify_all()
+        self._batch, self._sender = [], None
 
     def _on_answer(self, entry: Entry, answer: Json) -> None:
         entry.answer, entry.is_under_way = answer, False
