@@ -146,6 +146,7 @@ final class Writer {
         private final ReplicatedMap<Payment, Payment> payments; // since 0.3
         private final ReplicatedMap<String, String> guarded; // since 0.5
         private final ReplicatedMap<String, String> swept; // since 0.6
+        private final ReplicatedMap<String, Long> counts; // since 0.7
         private final List<ActorRef<ReplicatedStateMachine.Command<String, String, String>>> journals;
         private final Locks locks;
         private final LeaderElection election;
@@ -163,6 +164,7 @@ final class Writer {
             payments = map("payments", Payment.class, Payment.class); // since 0.3
             guarded = map("guarded", String.class, String.class); // since 0.5
             swept = map("swept", String.class, String.class); // since 0.6
+            counts = map("counts", String.class, Long.class); // since 0.7
             final PayloadCodec<String> text = totemic.codecOf(String.class);
             final var settings = ReplicationSettings.of(text, text).durable();
             journals = List.of(
@@ -214,6 +216,7 @@ final class Writer {
                 node.election.token().ifPresent(token -> note("leader", token));
             }
             writeSweptFences(half); // since 0.6
+            note("sum", join(counts.add("sum", 21))); // since 0.7
             writeMails(queues.get("mails"), half); // since 0.4
             writeOtherJobs(half); // since 0.4
             writeAlerts(alerts, half); // since 0.4
