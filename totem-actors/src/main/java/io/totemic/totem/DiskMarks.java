@@ -4,11 +4,11 @@
  */
 package io.totemic.totem;
 
-import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.DiskReports;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;

@@ -2,9 +2,11 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.protocol;
+package io.totemic.protocol.message;
 
-import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingId;
 
 /** Where the replicas of a node say how far its disk has got, and hear the same of all disks. Safe from any thread. */
 public interface DiskReports {

@@ -154,8 +154,6 @@ final class MessagesTest {
                         .isThrownBy(() -> roles.receive(String.class, Integer.class, (work, value) -> 0));
             }
 
-            // The first plan may be made before both nodes take part, and is evened out after the rebalance delay.
-            cluster.runFor(Duration.ofSeconds(35));
             final int eu = cluster.await(senders.get(0).ask("eu", "shoes"), MINUTE);
             final int us = cluster.await(senders.get(0).ask("us", "hats"), MINUTE);
 

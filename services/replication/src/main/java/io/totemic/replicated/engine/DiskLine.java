@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.protocol.DiskReports;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
@@ -12,6 +11,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.DiskReports;
 import io.totemic.replicated.Usage;
 import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
