@@ -26,6 +26,9 @@ public interface LockEngine {
     /** The table that clients share with each {@code EmbeddedNode}. */
     String DEFAULT_TABLE = "totemic.default";
 
+    /** With which the names of the tables of roles begin. */
+    String OF_ROLES = "totemic.roles/";
+
     /** The explanations of a refusal that {@link Locks.NotHeld#isTakeoverPending} is true of. */
     String TAKEOVER =
             "nobody holds the lock, but an earlier holder may not know that before the takeover delay is over";

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** An unlock returns before the other nodes know of it, and no caller can tell. */
 @SuppressWarnings("LockNotBeforeTry") // the moment of each unlock is what is tested
@@ -141,6 +142,32 @@ final class UnlockTest {
         assertThat(isFree).isFalse();
         mayUnlock.complete(null);
         cluster.await(unlocked, MINUTE);
+    }
+
+    /** The budget counts all three nodes, on links like those of one host. */
+    @SimulatedTest(seeds = 1)
+    void shouldKeepTheBudgetOfAFreeLock(final SimulatedCluster cluster) {
+        final int calls = 600;
+        final AtomicInteger taken = new AtomicInteger();
+        cluster.start()
+                .awaitOneRing()
+                .degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(40_000, 10_000));
+        final var worker = cluster.startThread(2, "worker", totemic -> {
+            final FencedLock lock = totemic.lock("k");
+            while (taken.incrementAndGet() < 2 * calls) {
+                lock.lock();
+                lock.unlock();
+            }
+        });
+        cluster.runUntil(() -> taken.get() >= calls, MINUTE);
+        final double left = 2.0 * calls - taken.get();
+        final long frames = cluster.carriedFrames();
+        final long messages = cluster.handledMessages();
+
+        cluster.await(worker, MINUTE);
+
+        assertThat((cluster.carriedFrames() - frames) / left).isBetween(1.0, 4.1);
+        assertThat((cluster.handledMessages() - messages) / left).isBetween(1.0, 30.0);
     }
 
     @SimulatedTest(seeds = 2)

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class RolesType implements StateType {
 
     /** The groups in which the nodes plan. The lock table has the name of that group. */
-    static final StateKind PLANNING = new StateKind("planning", "planning of roles", "totemic.roles/");
+    static final StateKind PLANNING = new StateKind("planning", "planning of roles", LockEngine.OF_ROLES);
 
     public static final StateKind KIND = new StateKind("roles", "roles", LockEngine.TABLES.groupOf(PLANNING.prefix()));
 

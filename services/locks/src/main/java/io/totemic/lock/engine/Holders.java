@@ -46,7 +46,6 @@ final class Holders {
     /** The lock was released or lost. */
     void onOver(final long number) {
         inUse.remove(number);
-        letGoIfVacated();
     }
 
     /**
@@ -61,14 +60,14 @@ final class Holders {
                     replica.writes.onOver(number, false);
                     onOver(number);
                 }))));
-        letGoIfVacated();
     }
 
     boolean isVacated() {
         return isVacating && inUse.isEmpty();
     }
 
-    private void letGoIfVacated() {
+    /** Called when the last releases are on their way. */
+    void letGoIfVacated() {
         if (isVacated()) {
             user.letGo();
         }

@@ -246,6 +246,7 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
         if (status.ended().isPresent()) {
             // The last releases go before the departure of the replica.
             replica.client.send();
+            holders.letGoIfVacated();
         }
         if (handles.isClosing() && holders.isVacated()) {
             replica.client.closing().handOver();
@@ -352,7 +353,8 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
 
     /** Whether only a replica that has left the group can have granted a lock of this table. */
     private boolean mayBeFirstTable() {
-        if (!watch.isOnFirstRing()) {
+        // Roles need the wait to gather their nodes. Otherwise the first node would get all of them.
+        if (!watch.isOnFirstRing() || name.startsWith(LockEngine.OF_ROLES)) {
             return false;
         }
         final TableState state = replica.view().state();

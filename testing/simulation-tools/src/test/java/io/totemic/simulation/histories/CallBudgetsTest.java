@@ -6,7 +6,6 @@ package io.totemic.simulation.histories;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.totemic.lock.FencedLock;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.simulation.junit.SimulatedTest;
@@ -122,26 +121,6 @@ final class CallBudgetsTest {
         repeat(() -> map.update("k", count -> count.orElse(0L) + 1));
 
         expect(CALLS, new Cost(4.3, 3, 32));
-    }
-
-    @SimulatedTest(seeds = 1)
-    void shouldKeepTheBudgetOfAFreeLock(final SimulatedCluster simulated) {
-        cluster = simulated;
-        cluster.start().awaitOneRing();
-        cluster.all().forEach(node -> cluster.coordinator(node.value()).lock("k"));
-        cluster.startThread(2, "worker", totemic -> {
-            final FencedLock lock = totemic.lock("k");
-            while (isCalling) {
-                lock.lock();
-                try {
-                    calls++;
-                } finally {
-                    lock.unlock();
-                }
-            }
-        });
-
-        expect(CALLS, new Cost(4.1, 0, 30));
     }
 
     private void putFrom48Callers(final SimulatedCluster simulated, final int count) {
