@@ -200,7 +200,8 @@ final class DeclaredTest {
         assertThat(limited.lock("order").key()).isEqualTo("billing/order");
         awaitUntil(limited.election("closer")::isLeader);
         assertThat(List.of(mayRun(billing, "cleanup"), mayRun(shop, "cleanup"))).containsOnly(true);
-        assertThat(billing.getBean(Shop.class).heard).contains("report").noneMatch(text -> text.contains("shop"));
+        awaitUntil(() -> billing.getBean(Shop.class).heard.contains("report"));
+        assertThat(billing.getBean(Shop.class).heard).noneMatch(text -> text.contains("shop"));
     }
 
     @Test

@@ -50,6 +50,10 @@ class SickNodeTest {
         final ServicePerNode<ReplicatedMap<String, String>> maps = cluster.openOnEach(
                 node -> ReplicatedMap.open(node, "orders", MapSettings.of(String.class, String.class)));
         cluster.start().awaitOneRing().await(maps.on(1).put("first", ""), MINUTE);
+        // What a fault stops depends on who the sequencer is. These calls make it the first healthy node.
+        for (int call = 0; call < 100; call++) {
+            cluster.await(maps.on(healthy.length == 0 ? 1 : healthy[0]).put("first", ""), MINUTE);
+        }
         service = new ServiceWatch(cluster, maps);
         service.watch(nodes(healthy));
         service.runFor(Duration.ofMillis(1000L + cluster.random().nextInt(500)));

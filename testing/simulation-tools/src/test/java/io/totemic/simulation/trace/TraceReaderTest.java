@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class TraceReaderTest {
 
     /** A run in which nodes crash, and node 1 delivers the same messages as others and changes rings with them. */
-    private static final long SEED = 3;
+    private static final long SEED = 4;
 
     private static final String DELIVERED = " delivered ";
 
