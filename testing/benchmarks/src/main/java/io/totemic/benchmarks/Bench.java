@@ -20,6 +20,7 @@ import io.totemic.benchmarks.maps.TotemicMapCommand;
 import io.totemic.benchmarks.micro.CipherCommand;
 import io.totemic.benchmarks.micro.MicroCommand;
 import io.totemic.benchmarks.vqsim.VqsimCommand;
+import io.totemic.benchmarks.ways.WaysCommand;
 import io.totemic.daemon.CommandProvider;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.systemtests.SystemTests;
@@ -70,6 +71,7 @@ public final class Bench implements CommandProvider {
                         new VqsimCommand(),
                         new WaitersCommand(),
                         new WatchersCommand(),
+                        new WaysCommand(),
                         new TotemicMapCommand(),
                         new RaftMapCommand(),
                         new TotemicMemberCommand(),

@@ -25,8 +25,6 @@ import org.slf4j.LoggerFactory;
 
 /** The process with the clients of one entrant. Its arguments are the {@link Setup} and the servers. */
 public final class ClientLoad {
-    static final int VALUE_BYTES = 100;
-
     private final List<MeasuredClient> clients = new ArrayList<>();
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -59,7 +57,7 @@ public final class ClientLoad {
         while (clients.size() < calls.clients) {
             final MeasuredClient client = setup.connect(servers);
             clients.add(client);
-            client.put("first", new byte[VALUE_BYTES]);
+            client.put("first", new byte[calls.bytes]);
         }
         clients.get(0).lockAndUnlock();
         Child.report("OPENED");
@@ -77,7 +75,7 @@ public final class ClientLoad {
             final long count = counts.get(thread).get();
             total += count;
             ScenarioFailure.unless(
-                    calls == Calls.LOCKS || Arrays.equals(clients.get(0).get("key-" + thread), valueOf(count)),
+                    calls == Calls.LOCKS || Arrays.equals(clients.get(0).get("key-" + thread), valueOf(calls, count)),
                     "a confirmed put is missing");
         }
         Child.report("RATE " + total / seconds);
@@ -91,14 +89,14 @@ public final class ClientLoad {
             if (calls == Calls.LOCKS) {
                 client.lockAndUnlock();
             } else {
-                client.put("key-" + thread, valueOf(count));
+                client.put("key-" + thread, valueOf(calls, count));
             }
         } while (!end.isOver());
         return count;
     }
 
-    private static byte[] valueOf(final long count) {
-        return ByteBuffer.allocate(VALUE_BYTES).putLong(count).array();
+    private static byte[] valueOf(final Calls calls, final long count) {
+        return ByteBuffer.allocate(calls.bytes).putLong(count).array();
     }
 
     private void close() {

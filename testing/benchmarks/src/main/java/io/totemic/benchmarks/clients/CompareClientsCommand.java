@@ -74,7 +74,7 @@ public final class CompareClientsCommand extends Scenario {
 
     @Override
     protected String title() {
-        return "Clients over TLS: 3 servers each, values of " + ClientLoad.VALUE_BYTES + " bytes, on disk";
+        return "Clients over TLS: 3 servers each, values of 100 bytes unless stated, on disk";
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 public final class Credentials {
     public static final String CERTIFICATE = "server.pem";
     public static final String KEY = "server.key";
-    static final String TOKEN = "client-token";
+    public static final String TOKEN = "client-token";
 
     private Credentials() {}
 
