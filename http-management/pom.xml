@@ -39,4 +39,14 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-waits</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <!-- JUnit runs the TCK, so Surefire is not to start TestNG. -->
+        <configuration><testNGArtifactName>none:none</testNGArtifactName></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -298,7 +298,7 @@
               <evalHostname>false</evalHostname>
               <skipSigning>true</skipSigning>
               <requires>
-                <require><name>(java-17-headless or java-21-headless or java-25-headless)</name></require>
+                <require><name>java-25-headless</name></require>
                 <require><name>bash</name></require>
                 <require><name>coreutils</name></require>
                 <require><name>grep</name></require>

@@ -12,15 +12,9 @@
   <name>Totemic example for Spring Boot</name>
   <description>A Spring Boot service with PostgreSQL, as a node or as a client of Totemic.</description>
 
-  <!-- Those of Spring Boot, which are newer than the ones that the parent manages. -->
-  <properties>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
-      <!-- first, because its patch release is newer than that of Spring Boot -->
+      <!-- first, because it is newer than that of Spring Boot -->
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
       <!-- Apache-2.0 -->
       <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-dependencies</artifactId><version>${spring-boot.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -16,7 +16,7 @@
   <properties>
     <module.name>io.totemic.spring</module.name>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <spring-integration.version>6.5.3</spring-integration.version>
+    <spring-integration.version>6.5.10</spring-integration.version>
     <!-- that of Spring Boot 3 -->
     <spring-6.version>6.2.19</spring-6.version>
   </properties>

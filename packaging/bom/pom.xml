@@ -60,7 +60,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <updatePomFile>true</updatePomFile>
           <pomElements><dependencyManagement>interpolate</dependencyManagement></pomElements>

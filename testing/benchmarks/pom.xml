@@ -12,13 +12,14 @@
   <name>Totemic benchmarks</name>
   <description>Benchmarks: commands with a report.</description>
 
-  <!-- The libraries of jetcd ask for different versions of these. -->
+  <!-- The libraries of jetcd and Curator ask for different versions of these. -->
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.76.0</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.7.Final</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-jre</version></dependency>
-      <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.1</version></dependency>
+      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>1.86.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>4.2.22.Final</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.25.9</version></dependency>
+      <dependency><groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.10.0</version></dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -27,20 +28,20 @@
   </properties>
 
   <dependencies>
-    <!-- Apache-2.0 -->
-    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.3.8</version></dependency>
-    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.7.1</version></dependency>
+    <!-- Apache-2.0. Later versions of Hazelcast have the CP Subsystem only in the paid edition. -->
+    <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.4.0</version></dependency>
+    <dependency><groupId>org.apache.curator</groupId><artifactId>curator-recipes</artifactId><version>5.9.0</version></dependency>
     <dependency>
-      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId><version>3.9.2</version>
+      <groupId>org.apache.zookeeper</groupId><artifactId>zookeeper</artifactId>
       <exclusions>
         <exclusion><groupId>ch.qos.logback</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>io.netty</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
     <!-- A server of ZooKeeper needs these two, which its POM leaves to the user. -->
-    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.1.12.1</version></dependency>
-    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.4</version></dependency>
-    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.6</version></dependency>
+    <dependency><groupId>io.dropwizard.metrics</groupId><artifactId>metrics-core</artifactId><version>4.2.40</version></dependency>
+    <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.13</version></dependency>
+    <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-system-tests</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId></dependency>
     <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId></dependency>

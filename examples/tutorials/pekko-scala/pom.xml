@@ -31,7 +31,7 @@
     <dependency>
       <groupId>org.scalatest</groupId>
       <artifactId>scalatest_2.13</artifactId>
-      <version>3.2.19</version>
+      <version>3.2.20</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -40,7 +40,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.10.0</version>
+        <version>4.10.2</version>
         <configuration>
           <scalaVersion>2.13.18</scalaVersion>
           <recompileMode>all</recompileMode>

@@ -95,13 +95,14 @@ public final class CalledWrites {
         final CalledWrites term = new CalledWrites();
         final CompletableFuture<Void> ended = new CompletableFuture<>();
         // Not whenComplete, which would wrap the failure and ask it for its message.
-        term.call(stays, handler).handle((result, failure) -> term.end().thenRun(() -> {
-            if (failure == null && term.unread.get() == 0) {
-                ended.complete(null);
-            } else {
-                ended.completeExceptionally(failure == null ? term.lastFailure : failure);
-            }
-        }));
+        term.call(stays, handler)
+                .handle((result, failure) -> term.end().thenRun(() -> {
+                    if (failure == null && term.unread.get() == 0) {
+                        ended.complete(null);
+                    } else {
+                        ended.completeExceptionally(failure == null ? term.lastFailure : failure);
+                    }
+                }));
         return ended;
     }
 

@@ -50,7 +50,7 @@ public final class FailedWrites {
         count(CalledWrites.ofThread(), counted);
         final Reply<T> reply = write instanceof Reply<T> same ? same : replyOf(write);
         reply.discountDependant();
-        final var unused = reply.whenComplete((result, thrown) -> {
+        final var _ = reply.whenComplete((result, thrown) -> {
             final Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
             final Throwable failure = cause instanceof CancellationException ? null : cause;
             if (failure != null) {

@@ -18,9 +18,12 @@ public final class HandlerThreads {
 
     /** Needs no closing, because its threads end when they are idle. */
     public static final Executor POOL = new ThreadPoolExecutor(
-            0, Integer.MAX_VALUE, IDLE_S, TimeUnit.SECONDS, new SynchronousQueue<>(), life -> new DaemonThreads(
-                            "totemic-handler")
-                    .newThread(() -> ExitWatch.during(life)));
+            0,
+            Integer.MAX_VALUE,
+            IDLE_S,
+            TimeUnit.SECONDS,
+            new SynchronousQueue<>(),
+            life -> new DaemonThreads("totemic-handler").newThread(() -> ExitWatch.during(life)));
 
     private HandlerThreads() {}
 }

@@ -66,7 +66,7 @@ public sealed class Reply<T> extends CompletableFuture<T> permits Grant {
         onAbandoned.set(null);
         // Handlers see the same exception whether they depend on this stage or on a later one.
         final Throwable wrapped = failure instanceof CompletionException ? failure : new CompletionException(failure);
-        final var unused = ThreadStays.within(stays, () -> super.completeExceptionally(wrapped));
+        final var _ = ThreadStays.within(stays, () -> super.completeExceptionally(wrapped));
     }
 
     @Override

@@ -87,7 +87,7 @@ public final class ThreadStays {
 
     /** Runs a task of a pool, which has nothing to do with the tasks before and after it. */
     public static void apart(final Runnable task) {
-        final var unused = within(List.of(), () -> {
+        final var _ = within(List.of(), () -> {
             task.run();
             return null;
         });

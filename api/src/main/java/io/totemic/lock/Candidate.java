@@ -109,7 +109,7 @@ public final class Candidate {
         final LockGrant lock = held;
         if (office == null && lock != null && lock.grant() != 0) {
             office = new Office(title, lock);
-            final var unused = office.whenOver().thenRun(refresh::request);
+            final var _ = office.whenOver().thenRun(refresh::request);
         }
         if (office == null || !office.isOver()) {
             refresh.request();
@@ -232,7 +232,7 @@ public final class Candidate {
                     return null;
                 })
                 .toCompletableFuture();
-        final var unused = ended.thenRun(refresh::request);
+        final var _ = ended.thenRun(refresh::request);
         return ended;
     }
 
@@ -254,7 +254,7 @@ public final class Candidate {
     }
 
     private static void call(final List<Stay> stays, final Runnable method) {
-        final var unused = ThreadStays.within(stays, () -> {
+        final var _ = ThreadStays.within(stays, () -> {
             try {
                 method.run();
             } catch (final Throwable thrown) {

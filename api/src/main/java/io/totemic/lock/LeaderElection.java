@@ -126,10 +126,12 @@ public final class LeaderElection implements Election, AutoCloseable {
     public CompletionStage<Optional<String>> leaderName() {
         return leader().thenCompose(leader -> leader.isEmpty()
                 ? CompletableFuture.completedFuture(Optional.empty())
-                : totemic.services().configured().thenApply(nodes -> nodes.stream()
-                        .filter(node -> node.nodeId().equals(leader.get()))
-                        .map(node -> node.name().isEmpty() ? node.address() : node.name())
-                        .findFirst()));
+                : totemic.services()
+                        .configured()
+                        .thenApply(nodes -> nodes.stream()
+                                .filter(node -> node.nodeId().equals(leader.get()))
+                                .map(node -> node.name().isEmpty() ? node.address() : node.name())
+                                .findFirst()));
     }
 
     /**

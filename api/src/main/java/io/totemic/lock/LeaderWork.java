@@ -23,11 +23,11 @@ final class LeaderWork {
         final LeaderWork running = new LeaderWork();
         final CompletableFuture<Void> ended = new CompletableFuture<>();
         host.handlers().execute(() -> {
-            final var unused = CalledWrites.runTerm(List.<Stay>of(office), () -> running.run(office, work))
+            final var _ = CalledWrites.runTerm(List.<Stay>of(office), () -> running.run(office, work))
                     .handle((done, failure) ->
                             failure == null ? ended.complete(null) : ended.completeExceptionally(failure));
         });
-        final var unused = office.whenOver().thenRunAsync(running::interrupt, host.callbacks());
+        final var _ = office.whenOver().thenRunAsync(running::interrupt, host.callbacks());
         return ended;
     }
 
@@ -39,7 +39,7 @@ final class LeaderWork {
             }
         } finally {
             setThread(null);
-            final boolean unused = Thread.interrupted();
+            final var _ = Thread.interrupted();
         }
         return CompletableFuture.completedFuture(null);
     }

@@ -57,7 +57,7 @@ public interface LockEngine {
     /** What a candidate for the one lock of this table needs. Without a time limit, only an ended table refuses. */
     static Candidate.Host hostOf(final TotemicNode node, final Table table) {
         final Consumer<Consumer<LockGrant>> request = onGranted -> {
-            final var unused = table.acquireBlocking(Candidate.KEY, Mode.EXCLUSIVE, null)
+            final var _ = table.acquireBlocking(Candidate.KEY, Mode.EXCLUSIVE, null)
                     .thenAccept(attempt -> {
                         if (attempt instanceof Locks.Held held) {
                             onGranted.accept(held.caller());

@@ -197,7 +197,7 @@ public final class Locks implements AutoCloseable {
          */
         @InternalApi
         public void downgrade() {
-            final var unused = caller.downgrade();
+            final var _ = caller.downgrade();
         }
 
         void relyOn() {

@@ -86,7 +86,7 @@ final class PermitLine {
     }
 
     private void tryPermit(final Caller caller, final int permit, final int left) {
-        final var unused = acquire(Math.floorMod(permit, name.permits()), Duration.ZERO)
+        final var _ = acquire(Math.floorMod(permit, name.permits()), Duration.ZERO)
                 .whenComplete((attempt, failure) ->
                         later.accept(line -> line.onTried(caller, permit, left - 1, attempt, failure)));
     }
@@ -150,7 +150,7 @@ final class PermitLine {
     private void request(final int permit) {
         final CompletableFuture<Attempt> request = acquire(permit, null);
         requests.put(permit, request);
-        final var unused = request.whenComplete(
+        final var _ = request.whenComplete(
                 (attempt, failure) -> later.accept(line -> line.onAnswered(permit, request, attempt, failure)));
     }
 

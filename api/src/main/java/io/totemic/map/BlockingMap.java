@@ -132,8 +132,8 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     @Override
     public V putIfAbsent(final K key, final V value) {
-        return writing(
-                call -> call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
+        return writing(call ->
+                call.write(encode(call, Write.put(key, value).ifAbsent())) instanceof MapResult.Unmet unmet
                         ? call.codec().value(unmet.current())
                         : null);
     }

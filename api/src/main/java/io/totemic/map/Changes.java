@@ -43,9 +43,10 @@ public final class Changes<K, V> {
         this.codec = codec;
         isWhole = changed.isWhole();
         final String text = EntryCodec.textOf(prefix);
-        changed.keys().forEach(bytes -> codec.readableKey(bytes)
-                .filter(key -> key instanceof String found && found.startsWith(text))
-                .ifPresent(key -> note(key, entries.get(bytes))));
+        changed.keys()
+                .forEach(bytes -> codec.readableKey(bytes)
+                        .filter(key -> key instanceof String found && found.startsWith(text))
+                        .ifPresent(key -> note(key, entries.get(bytes))));
     }
 
     private void note(final K key, final Stored stored) {

@@ -71,7 +71,8 @@ public record EncodedKey(Bytes bytes, Bytes configured, Bytes former, boolean is
     public Optional<Stored> in(final MapContent state) {
         return isPlainIn(state)
                 ? Optional.ofNullable(state.entries().get(bytes))
-                : storedIn(state).stream().findFirst().map(key -> state.entries()
-                        .get(key));
+                : storedIn(state).stream()
+                        .findFirst()
+                        .map(key -> state.entries().get(key));
     }
 }

@@ -269,7 +269,7 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
 
     /** What the bytes of all keys with this prefix begin with: nothing, if the application encodes the keys. */
     public Bytes bytesOfPrefix(final K prefix) {
-        final var unused = textOf(prefix);
+        final var _ = textOf(prefix);
         return keys instanceof SerializedPayloads<K> ? key(prefix).bytes() : Bytes.of(new byte[0]);
     }
 

@@ -48,8 +48,11 @@ final class MapViews<K, V> {
 
             @Override
             Predicate<StoredEntry<K, V>> among(final Collection<?> others, final EntryCodec<K, V> codec) {
-                return byKey(others, codec, (some, entry) -> new Sought<>(codec.values(), some)
-                        .matches(entry.stored().value(), entry.getValue()));
+                return byKey(
+                        others,
+                        codec,
+                        (some, entry) -> new Sought<>(codec.values(), some)
+                                .matches(entry.stored().value(), entry.getValue()));
             }
 
             @Override

@@ -34,16 +34,15 @@ public record Rewrites(List<Integer> indexes, UnknownFields<?> fields) {
         final List<Integer> indexes = new ArrayList<>(0);
         for (int i = 0; i < changes.size(); i++) {
             final Change change = changes.get(i);
-            final boolean mayRewrite =
-                    switch (change.condition().kind()) {
-                        case VERSION, OWN_VERSION -> true;
-                        case PRESENT -> fields.haveBeenMet();
-                        case ANY ->
-                            fields.haveBeenMet()
-                                    && (isGuarded || isChecked(changes, change))
-                                    && !isRemovedBy(changes.subList(0, i), change);
-                        case ABSENT -> false;
-                    };
+            final boolean mayRewrite = switch (change.condition().kind()) {
+                case VERSION, OWN_VERSION -> true;
+                case PRESENT -> fields.haveBeenMet();
+                case ANY ->
+                    fields.haveBeenMet()
+                            && (isGuarded || isChecked(changes, change))
+                            && !isRemovedBy(changes.subList(0, i), change);
+                case ABSENT -> false;
+            };
             if (mayRewrite && change.value() != null) {
                 indexes.add(i);
             }

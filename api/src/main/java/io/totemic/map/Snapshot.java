@@ -81,7 +81,7 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
      */
     public Map<K, Entry<V>> startingWith(final K prefix) {
         final Map<K, Entry<V>> entries = new LinkedHashMap<>();
-        final var unused = EntryCodec.textOf(prefix);
+        final var _ = EntryCodec.textOf(prefix);
         if (codec != null) {
             codec.keysStartingWith(prefix, state)
                     .forEach(key -> entries.put(

@@ -66,8 +66,8 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
             final Function<EntryCodec<K, V>, EncodedWrites> encode, final Function<MapResult, T> result) {
         RunningFunctions.requireNoneOn(store.codec(), encode);
         final boolean isUnderLock = store.isCallerUnderLock();
-        return failures.watch(Refusals.unlessUnsendable(
-                () -> store.write(encoded(codec -> prepared(codec, encode.apply(codec), isUnderLock)), result)));
+        return failures.watch(Refusals.unlessUnsendable(() ->
+                store.write(encoded(codec -> prepared(codec, encode.apply(codec), isUnderLock)), result)));
     }
 
     private EncodedWrites prepared(
@@ -103,7 +103,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<Map<K, Entry<V>>> readPrefix(final K prefix) {
-        final var unused = EntryCodec.textOf(prefix);
+        final var _ = EntryCodec.textOf(prefix);
         return store.readAtLeast(prefix).thenApply(found -> found.startingWith(prefix));
     }
 
@@ -114,8 +114,9 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<Place> put(final K key, final V value, final Lifetime lifetime) {
-        return send(List.of(Write.put(key, value).withLifetime(lifetime)), result -> versionOf(result)
-                .orElseThrow());
+        return send(
+                List.of(Write.put(key, value).withLifetime(lifetime)),
+                result -> versionOf(result).orElseThrow());
     }
 
     @Override

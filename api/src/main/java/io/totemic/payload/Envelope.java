@@ -21,16 +21,16 @@ record Envelope(int serializer, String manifest, byte[] content) {
 
     /** As Pekko's own serializers write these five types, also if the application has bound one to another. */
     static Optional<Envelope> ofPrimitive(final Object key) {
-        if (key instanceof String text) {
-            return of(STRINGS, text.getBytes(StandardCharsets.UTF_8));
-        } else if (key instanceof Long number) {
-            return of(LONGS, littleEndian(Long.BYTES).putLong(number).array());
-        } else if (key instanceof Integer number) {
-            return of(INTEGERS, littleEndian(Integer.BYTES).putInt(number).array());
-        } else if (key instanceof Boolean flag) {
-            return of(BOOLEANS, new byte[] {(byte) (flag ? 1 : 0)});
-        }
-        return key instanceof byte[] bytes ? of(BYTE_ARRAYS, bytes) : Optional.empty();
+        return switch (key) {
+            case String text -> of(STRINGS, text.getBytes(StandardCharsets.UTF_8));
+            case Long number ->
+                of(LONGS, littleEndian(Long.BYTES).putLong(number).array());
+            case Integer number ->
+                of(INTEGERS, littleEndian(Integer.BYTES).putInt(number).array());
+            case Boolean flag -> of(BOOLEANS, new byte[] {(byte) (flag ? 1 : 0)});
+            case byte[] bytes -> of(BYTE_ARRAYS, bytes);
+            case null, default -> Optional.empty();
+        };
     }
 
     /** The reverse of {@link #ofPrimitive}; empty for the output of any other serializer. */

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.Module;
@@ -97,8 +96,6 @@ public final class FixedSettings {
         for (final JsonGenerator.Feature feature : JsonGenerator.Feature.values()) {
             mapper.configure(feature, feature.enabledByDefault());
         }
-        // The JDK prints some numbers differently since Java 19.
-        mapper.configure(StreamWriteFeature.USE_FAST_DOUBLE_WRITER.mappedFeature(), true);
         return mapper.setVisibility(VisibilityChecker.Std.defaultInstance())
                 .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
                 .setPropertyNamingStrategy(null)

@@ -7,7 +7,6 @@ package io.totemic.payload;
 import com.fasterxml.jackson.core.JsonParseException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -104,21 +103,13 @@ final class JsonToCbor {
 
     /** Java prints at least two digits, and so has 4.9E-324 where other languages have 5e-324. */
     private static boolean isPrintedAs(final double number, final BigDecimal exact) {
-        return shortest(number).compareTo(exact) == 0
+        return BigDecimal.valueOf(number).compareTo(exact) == 0
                 || new BigDecimal(number).round(new MathContext(1)).compareTo(exact) == 0;
     }
 
-    /** Before Java 19, {@code BigDecimal.valueOf} has other digits than the shortest ones for a few numbers. */
     private static boolean isReadAs(final double number, final BigDecimal exact) {
-        return hasSameDigits(shortest(number), exact) && hasSameDigits(BigDecimal.valueOf(number), exact);
-    }
-
-    private static boolean hasSameDigits(final BigDecimal one, final BigDecimal other) {
-        return one.scale() == other.scale() && one.compareTo(other) == 0;
-    }
-
-    private static BigDecimal shortest(final double number) {
-        return new BigDecimal(NumberOutput.toString(number, true));
+        final BigDecimal read = BigDecimal.valueOf(number);
+        return read.scale() == exact.scale() && read.compareTo(exact) == 0;
     }
 
     private void copyDouble() throws IOException {

@@ -119,14 +119,13 @@ public final class KeyShape {
             }
             return new Part(name, Kind.LIST, null, elements);
         }
-        final Kind kind =
-                switch (token) {
-                    case VALUE_STRING -> Kind.TEXT;
-                    case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Kind.NUMBER;
-                    case VALUE_TRUE, VALUE_FALSE -> Kind.BOOLEAN;
-                    case VALUE_NULL -> Kind.NULL;
-                    default -> Kind.BYTES;
-                };
+        final Kind kind = switch (token) {
+            case VALUE_STRING -> Kind.TEXT;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Kind.NUMBER;
+            case VALUE_TRUE, VALUE_FALSE -> Kind.BOOLEAN;
+            case VALUE_NULL -> Kind.NULL;
+            default -> Kind.BYTES;
+        };
         return new Part(name, kind, name == null && kind == Kind.TEXT ? in.getText() : null, List.of());
     }
 

@@ -6,7 +6,6 @@ package io.totemic.payload;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.BeanProperty;
 import com.fasterxml.jackson.databind.JavaType;
@@ -20,10 +19,8 @@ import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.module.SimpleSerializers;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
-import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import com.fasterxml.jackson.databind.type.ArrayType;
 import com.fasterxml.jackson.databind.type.CollectionLikeType;
 import com.fasterxml.jackson.databind.type.CollectionType;
@@ -62,8 +59,6 @@ final class NormalForms extends BeanSerializerModifier {
 
             @Override
             public void setupModule(final SetupContext context) {
-                context.addKeySerializers(
-                        new SimpleSerializers(List.of(new NumberKey<>(Double.class), new NumberKey<>(Float.class))));
                 context.addBeanSerializerModifier(forms.new SetsAndMaps());
                 context.addBeanSerializerModifier(forms);
                 context.addBeanSerializerModifier(new StableOrder());
@@ -190,24 +185,6 @@ final class NormalForms extends BeanSerializerModifier {
                 final BeanDescription bean,
                 final JsonSerializer<?> usual) {
             return normalising(usual);
-        }
-    }
-
-    /** {@code Double.toString} has other digits for some numbers since Java 19. */
-    private static final class NumberKey<N extends Number> extends StdSerializer<N> {
-        private static final long serialVersionUID = 1L;
-
-        private NumberKey(final Class<N> type) {
-            super(type);
-        }
-
-        @Override
-        public void serialize(final N key, final JsonGenerator out, final SerializerProvider provider)
-                throws IOException {
-            out.writeFieldName(
-                    key instanceof Float
-                            ? NumberOutput.toString(key.floatValue(), true)
-                            : NumberOutput.toString(key.doubleValue(), true));
         }
     }
 

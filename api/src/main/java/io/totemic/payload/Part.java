@@ -192,20 +192,14 @@ final class Part {
     }
 
     private void writeNumber(final JsonGenerator out) throws IOException {
-        if (content instanceof Digits digits) {
-            out.writeNumber(digits.text);
-        } else if (content instanceof BigDecimal number) {
-            out.writeNumber(number);
-        } else if (content instanceof BigInteger number) {
-            out.writeNumber(number);
-        } else if (content instanceof Double number) {
-            out.writeNumber(number);
-        } else if (content instanceof Float number) {
-            out.writeNumber(number);
-        } else if (content instanceof Integer number) {
-            out.writeNumber(number);
-        } else {
-            out.writeNumber((Long) content);
+        switch (content) {
+            case Digits digits -> out.writeNumber(digits.text);
+            case BigDecimal number -> out.writeNumber(number);
+            case BigInteger number -> out.writeNumber(number);
+            case Double number -> out.writeNumber(number);
+            case Float number -> out.writeNumber(number);
+            case Integer number -> out.writeNumber(number);
+            default -> out.writeNumber((Long) content);
         }
     }
 }

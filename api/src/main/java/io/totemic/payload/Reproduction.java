@@ -134,9 +134,10 @@ final class Reproduction {
         final List<Written> renamed = pairOff(
                 stored.children(),
                 places,
-                (property, place) -> place.stream().anyMatch(each -> each.name()
-                                .text()
-                                .equals(property.name().text()))
+                (property, place) -> place.stream()
+                                .anyMatch(each -> each.name()
+                                        .text()
+                                        .equals(property.name().text()))
                         && isIn(property, place));
         return pairOff(
                                 renamed,

@@ -48,6 +48,7 @@ public final class ScalarKeys {
     }
 
     /** The bytes that a scalar key would have in the other types that can hold it. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     public static List<byte[]> twinsOf(final byte[] key) {
         final Optional<String> printed = PlainPayloads.toPrimitive(key).orElse(null) instanceof byte[]
                 ? Optional.empty()

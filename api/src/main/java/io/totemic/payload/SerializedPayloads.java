@@ -179,9 +179,10 @@ public final class SerializedPayloads<T> implements PayloadCodec<T> {
 
     /** Empty for a class that only a serializer of its own can write. */
     private List<Function<Object, byte[]>> fixedFormsOf(final Class<?> keyClass) {
-        return bound.keyFormsOf(keyClass).orElseGet(() -> forms.get().keyWriters().stream()
-                .<Function<Object, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
-                .toList());
+        return bound.keyFormsOf(keyClass)
+                .orElseGet(() -> forms.get().keyWriters().stream()
+                        .<Function<Object, byte[]>>map(by -> key -> encodeCbor(by.get(), key))
+                        .toList());
     }
 
     /** The key in this form, if it comes back whole and its copy has the same bytes. */

@@ -118,14 +118,13 @@ record Written(Name name, Kind kind, String text, List<Written> children) {
             final String text = in.hasToken(JsonToken.VALUE_EMBEDDED_OBJECT)
                     ? HexFormat.of().formatHex(in.getBinaryValue())
                     : in.getText();
-            final Kind kind =
-                    switch (in.currentToken()) {
-                        case VALUE_STRING -> constants.contains(text) ? Kind.CONSTANT : Kind.TEXT;
-                        case VALUE_NUMBER_INT -> Kind.NUMBER;
-                        case VALUE_NUMBER_FLOAT -> in instanceof CBORParser ? Kind.NUMBER : Kind.PRINTED_NUMBER;
-                        case VALUE_EMBEDDED_OBJECT -> Kind.BYTES;
-                        default -> Kind.LITERAL;
-                    };
+            final Kind kind = switch (in.currentToken()) {
+                case VALUE_STRING -> constants.contains(text) ? Kind.CONSTANT : Kind.TEXT;
+                case VALUE_NUMBER_INT -> Kind.NUMBER;
+                case VALUE_NUMBER_FLOAT -> in instanceof CBORParser ? Kind.NUMBER : Kind.PRINTED_NUMBER;
+                case VALUE_EMBEDDED_OBJECT -> Kind.BYTES;
+                default -> Kind.LITERAL;
+            };
             final boolean isFloat = in instanceof CBORParser
                     && kind == Kind.NUMBER
                     && in.getNumberType() == JsonParser.NumberType.FLOAT;

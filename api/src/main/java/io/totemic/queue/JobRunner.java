@@ -73,7 +73,7 @@ final class JobRunner<T> {
         if (earlier == null) {
             threads.execute(() -> run(delivery, end));
         } else {
-            final var unused = earlier.thenRunAsync(() -> run(delivery, end), threads);
+            final var _ = earlier.thenRunAsync(() -> run(delivery, end), threads);
         }
     }
 
@@ -87,7 +87,7 @@ final class JobRunner<T> {
         try {
             // A handler that has closed its application may still return.
             final CompletableFuture<JobEnd> first = new CompletableFuture<>();
-            final var unused = first.thenAccept(end.andThen(how -> gate.leave()));
+            final var _ = first.thenAccept(end.andThen(how -> gate.leave()));
             ExitWatch.run(() -> decodeAndStart(delivery, first::complete), () -> onExit(delivery, first::complete));
         } finally {
             Thread.currentThread().setContextClassLoader(before);

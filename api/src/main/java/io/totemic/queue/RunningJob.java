@@ -91,7 +91,7 @@ final class RunningJob<T> implements Job<T> {
     private CompletionStage<Void> when(final boolean expected) {
         final CompletableFuture<Void> told = new CompletableFuture<>();
         final Executor thread = delivery.verdict().isDone() ? Runnable::run : callbacks;
-        final var unused = delivery.verdict().thenAccept(verdict -> {
+        final var _ = delivery.verdict().thenAccept(verdict -> {
             if (verdict == expected) {
                 thread.execute(() -> told.complete(null));
             }

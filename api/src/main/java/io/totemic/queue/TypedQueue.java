@@ -227,9 +227,10 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     @Override
     public CompletionStage<List<DeadJob<T>>> dead(final String afterId) {
-        return store.survey(Objects.requireNonNull(afterId, "afterId"), null).thenApply(survey -> survey.dead().stream()
-                .<DeadJob<T>>map(job -> new TypedDeadJob<>(job, codec))
-                .toList());
+        return store.survey(Objects.requireNonNull(afterId, "afterId"), null)
+                .thenApply(survey -> survey.dead().stream()
+                        .<DeadJob<T>>map(job -> new TypedDeadJob<>(job, codec))
+                        .toList());
     }
 
     @Override

@@ -275,7 +275,7 @@ final class Cursor<T> implements Flow.Subscription {
         mayHaveMore = false;
         reading = store.read(position == null ? range.from : From.after(position), range.prefix);
         if (!reading.isDone()) {
-            final var unused = reading.whenComplete((page, thrown) -> askForTurn());
+            final var _ = reading.whenComplete((page, thrown) -> askForTurn());
         }
     }
 

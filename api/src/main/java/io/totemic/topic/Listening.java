@@ -67,7 +67,7 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
             return CompletableFuture.completedFuture(null);
         });
         forgetInterrupt();
-        final var unused = term.handle((done, failure) -> {
+        final var _ = term.handle((done, failure) -> {
             try {
                 onOver(next, failure);
             } finally {
@@ -142,6 +142,6 @@ final class Listening<T> implements Flow.Subscriber<TopicEvent<T>> {
 
     /** Otherwise the first blocking call for the next event would throw. */
     private static void forgetInterrupt() {
-        final boolean unused = Thread.interrupted();
+        final var _ = Thread.interrupted();
     }
 }

@@ -144,10 +144,11 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         if (isClosed()) {
             return Optional.of(new Hindrance("the topic is closed", Hindrance.Kind.GONE));
         }
-        return store.hindrance().or(() -> listeners.stream()
-                .flatMap(each -> each.obstacle().stream())
-                .findFirst()
-                .map(why -> new Hindrance(why, Hindrance.Kind.FAILING)));
+        return store.hindrance()
+                .or(() -> listeners.stream()
+                        .flatMap(each -> each.obstacle().stream())
+                        .findFirst()
+                        .map(why -> new Hindrance(why, Hindrance.Kind.FAILING)));
     }
 
     @Override

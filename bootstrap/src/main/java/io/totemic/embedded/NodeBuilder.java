@@ -154,7 +154,7 @@ public final class NodeBuilder {
      * @throws IllegalArgumentException if it has a blank, a comma, a quote or an asterisk
      */
     public NodeBuilder prefix(final String text) {
-        final var unused = NamePrefix.of(text);
+        final var _ = NamePrefix.of(text);
         return set(NamePrefix.SETTING, text);
     }
 

@@ -55,7 +55,7 @@ public final class NodeCoordinator implements Coordinator {
     public static final class Starter implements ApplicationStart, Coordinator.OfNodes {
         @Override
         public void onStart(final TotemicNode node) {
-            final var unused = of(node);
+            final var _ = of(node);
         }
 
         @Override

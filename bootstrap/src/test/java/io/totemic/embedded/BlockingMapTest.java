@@ -232,8 +232,9 @@ final class BlockingMapTest {
         }));
         Uninterruptibles.awaitUninterruptibly(isInside);
 
-        assertThatThrownBy(() ->
-                        map.compute("b", (key, value) -> inThread(() -> map.put("b", value == null ? 1 : value + 1))
+        assertThatThrownBy(() -> map.compute(
+                        "b",
+                        (key, value) -> inThread(() -> map.put("b", value == null ? 1 : value + 1))
                                 .thenApply(former -> 2)
                                 .join()))
                 .isInstanceOf(NotDoneException.class);

@@ -29,7 +29,7 @@ final class ExitingJobTest {
         public static void main(final String[] arguments) throws InterruptedException {
             final WorkQueue<String> jobs = start(Path.of(arguments[0])).queue("jobs", String.class);
             jobs.put("poison").toCompletableFuture().join();
-            final var unused = jobs.consume(1, Redelivery.RENEWING.withMaxAttempts(1), job -> System.exit(STATUS));
+            final var _ = jobs.consume(1, Redelivery.RENEWING.withMaxAttempts(1), job -> System.exit(STATUS));
             TimeUnit.MINUTES.sleep(1);
             System.exit(0);
         }

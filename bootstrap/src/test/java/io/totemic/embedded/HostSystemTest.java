@@ -112,8 +112,10 @@ final class HostSystemTest {
             await(node.start());
             final Group<Integer> group = await(node.join("prices", Integer.class, listener));
 
-            IntStream.range(0, BURST).mapToObj(group::multicast).toList().forEach(sent -> await(sent)
-                    .orThrow());
+            IntStream.range(0, BURST)
+                    .mapToObj(group::multicast)
+                    .toList()
+                    .forEach(sent -> await(sent).orThrow());
             Waits.awaitUntil(() -> heard.get() == BURST);
 
             final ReplicatedMap<String, String> map = mapOf(node);
@@ -140,10 +142,13 @@ final class HostSystemTest {
                 CoordinatedShutdown.PhaseClusterExitingDone());
         final List<String> written = new CopyOnWriteArrayList<>();
         phases.forEach(phase -> CoordinatedShutdown.get(system)
-                .addTask(phase, "flush", () -> map.put(phase, "").thenApply(place -> {
-                    written.add(phase);
-                    return Done.getInstance();
-                })));
+                .addTask(
+                        phase,
+                        "flush",
+                        () -> map.put(phase, "").thenApply(place -> {
+                            written.add(phase);
+                            return Done.getInstance();
+                        })));
 
         terminate();
 

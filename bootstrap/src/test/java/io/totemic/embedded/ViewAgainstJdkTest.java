@@ -141,15 +141,18 @@ final class ViewAgainstJdkTest {
                 kind(Long.class, i -> (1L << 53) + i),
                 kind(Short.class, i -> (short) i),
                 kind(Character.class, i -> "aAbB".charAt(i)),
-                kind(Double.class, i -> List.of(0.0, -0.0, Double.NaN, Double.MIN_VALUE)
-                        .get(i)),
+                kind(
+                        Double.class,
+                        i -> List.of(0.0, -0.0, Double.NaN, Double.MIN_VALUE).get(i)),
                 kind(Float.class, i -> 1f + i * Math.ulp(1f)),
                 kind(BigDecimal.class, i -> BigDecimal.ONE.setScale(i)),
                 kind(BigInteger.class, i -> BigInteger.TEN.pow(30).add(BigInteger.valueOf(i))),
                 kind(UUID.class, i -> new UUID(0, i)),
                 kind(URI.class, i -> URI.create("urn:order:" + i)),
-                kind(Locale.class, i -> List.of(Locale.GERMAN, Locale.GERMANY, Locale.ROOT, Locale.UK)
-                        .get(i)),
+                kind(
+                        Locale.class,
+                        i -> List.of(Locale.GERMAN, Locale.GERMANY, Locale.ROOT, Locale.UK)
+                                .get(i)),
                 kind(
                         Currency.class,
                         i -> Currency.getInstance(
@@ -172,11 +175,14 @@ final class ViewAgainstJdkTest {
                 kind(int[].class, i -> new int[] {1, i}),
                 kind(double[].class, i -> new double[] {1 + i * Math.ulp(1.0)}),
                 kind(char[].class, i -> new char[] {'a', (char) ('a' + i)}),
-                kind(String[].class, i -> List.of(
-                                new String[] {"a, b"}, new String[] {"a", "b"}, new String[] {"null"}, new String[] {
-                                    null
-                                })
-                        .get(i)),
+                kind(
+                        String[].class,
+                        i -> List.of(
+                                        new String[] {"a, b"},
+                                        new String[] {"a", "b"},
+                                        new String[] {"null"},
+                                        new String[] {null})
+                                .get(i)),
                 kind(Date[].class, i -> new Date[] {date(i)}),
                 kind(ByteBuffer.class, i -> ByteBuffer.wrap(new byte[] {1, (byte) i})),
                 kind(StringBuilder.class, i -> new StringBuilder("text ").append(i), StringBuilder::toString),

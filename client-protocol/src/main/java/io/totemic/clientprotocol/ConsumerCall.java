@@ -39,7 +39,7 @@ public sealed interface ConsumerCall extends Call.ToType {
         public EndJob {
             Limits.require(ending != null, "ending is missing");
             error = NewJob.shortened(Objects.toString(error, ""));
-            final var unused = new JobEnd(
+            final var _ = new JobEnd(
                     ending, error, retryAfterSeconds, Boolean.TRUE.equals(unreadable), Boolean.TRUE.equals(whole));
         }
 

@@ -105,13 +105,12 @@ final class DataForms {
     }
 
     private static Bytes readPrimitive(final JsonParser in) throws IOException {
-        final Object value =
-                switch (in.currentToken()) {
-                    case VALUE_STRING -> in.getText();
-                    case VALUE_NUMBER_INT -> in.getLongValue();
-                    case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
-                    default -> throw wrongForm(in);
-                };
+        final Object value = switch (in.currentToken()) {
+            case VALUE_STRING -> in.getText();
+            case VALUE_NUMBER_INT -> in.getLongValue();
+            case VALUE_TRUE, VALUE_FALSE -> in.getBooleanValue();
+            default -> throw wrongForm(in);
+        };
         if (value instanceof String text && !StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             throw JsonMappingException.from(in, "the string has half of a surrogate pair");
         }

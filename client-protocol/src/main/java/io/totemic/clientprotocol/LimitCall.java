@@ -33,7 +33,7 @@ public sealed interface LimitCall extends Call.ToState {
         public SetLimits {
             LimitCall.check(state);
             final StateLimits limits = StateLimits.of(bytes, events, ageSeconds, false);
-            final var unused = state.kind().equals(TopicStore.KIND)
+            final var _ = state.kind().equals(TopicStore.KIND)
                     ? TopicStore.retentionOf(limits).bytes()
                     : limits.onlyBytes();
         }

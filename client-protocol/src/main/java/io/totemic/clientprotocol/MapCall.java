@@ -128,7 +128,7 @@ public sealed interface MapCall extends Call.ToState {
         public FenceField {
             Limits.require(name != null, "name is missing");
             Limits.require((token != null) != Boolean.TRUE.equals(remove), "give either a token, or remove");
-            final var unused = token == null ? Fence.removalOf(name) : Fence.of(name, token);
+            final var _ = token == null ? Fence.removalOf(name) : Fence.of(name, token);
         }
 
         /** The field for a node that speaks this version; null for null. */

@@ -46,7 +46,7 @@ public sealed interface QueueCall extends Call.ToState {
             implements QueueCall, Call.Numbered {
 
         public PutJob {
-            final var unused = jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
+            final var _ = jobOf(id, value, delaySeconds, atMs, schedule, replace, context);
         }
 
         /** The call gets its number when it is sent. */
@@ -151,7 +151,7 @@ public sealed interface QueueCall extends Call.ToState {
                     slots != null && slots >= 0 && slots <= QueueStore.SLOTS_MAX,
                     "slots must be 0.." + QueueStore.SLOTS_MAX);
             redelivery = Objects.requireNonNullElse(redelivery, RetryPolicy.DEFAULT);
-            final var unused = new ConsumerTerms(redelivery, repeats, true);
+            final var _ = new ConsumerTerms(redelivery, repeats, true);
         }
 
         public ConsumerTerms toTerms() {

@@ -88,10 +88,12 @@ public sealed interface SessionCall extends Call {
             Limits.require(
                     Set.copyOf(states)
                             .containsAll(Stream.concat(
-                                            locks.stream().map(lock -> lock.toCall(session)
-                                                    .table()),
-                                            consumers.stream().map(consumer -> consumer.toCall(session)
-                                                    .state()))
+                                            locks.stream()
+                                                    .map(lock ->
+                                                            lock.toCall(session).table()),
+                                            consumers.stream()
+                                                    .map(consumer -> consumer.toCall(session)
+                                                            .state()))
                                     .toList()),
                     "states must name the state of each lock and consumer");
         }

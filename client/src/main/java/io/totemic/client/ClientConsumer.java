@@ -207,7 +207,7 @@ final class ClientConsumer {
         private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
             final var terms =
                     new Terms(loop.nowNs() + Math.max(ANSWERED_WITHIN.toNanos(), session.timeout.toNanos()), true);
-            final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
+            final var _ = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
                     .thenAcceptAsync(
                             result -> {
                                 if (!isCurrent()) {

@@ -50,7 +50,7 @@ final class ClientElection implements Election {
             return;
         }
         current = locks.request(new LeasedLock.Wish(null, name, Mode.EXCLUSIVE, null));
-        final var unused = current.outcome.thenAccept(outcome -> {
+        final var _ = current.outcome.thenAccept(outcome -> {
             if (outcome instanceof ThreadLocks.Granted granted) {
                 onGranted.accept(granted.grant());
             } else if (outcome instanceof ThreadLocks.Refused refused && !isClosed) {

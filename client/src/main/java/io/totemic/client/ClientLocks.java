@@ -162,7 +162,7 @@ final class ClientLocks extends ThreadLocks {
 
     private void call(final Lane lane, final Lane.Draft draft, final Consumer<Lane.Result> onResult) {
         final var terms = new Terms(loop.nowNs() + ANSWERED_WITHIN.toNanos(), true);
-        final var unused = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
+        final var _ = lane.add(Lane.Kind.REPEATABLE, 0, terms, draft)
                 .thenAccept(result -> loop.run(() -> onResult.accept(result)));
     }
 

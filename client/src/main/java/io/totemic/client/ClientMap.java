@@ -219,7 +219,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 },
                 answer -> noted(completed.join(), answer));
         final CompletableFuture<MapResult> outcome = sent.copy();
-        final var unused = completed.whenComplete((whole, failure) -> calls.loop.run(() -> {
+        final var _ = completed.whenComplete((whole, failure) -> calls.loop.run(() -> {
             if (failure != null) {
                 outcome.completeExceptionally(failure);
             }

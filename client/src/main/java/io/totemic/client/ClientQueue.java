@@ -51,7 +51,7 @@ final class ClientQueue implements QueueStore {
                 thread.start();
             }
             consumers++;
-            final var unused = over.thenRun(this::onOver);
+            final var _ = over.thenRun(this::onOver);
         }
 
         private synchronized void onOver() {
@@ -83,7 +83,7 @@ final class ClientQueue implements QueueStore {
     private void drain() {
         consumers.forEach(ClientConsumer::close);
         calls.loop.after(CLOSED_WITHIN, () -> consumers.forEach(ClientConsumer::stop));
-        final var unused = CompletableFuture.allOf(
+        final var _ = CompletableFuture.allOf(
                         consumers.stream().map(consumer -> consumer.over).toArray(CompletableFuture<?>[]::new))
                 .thenRun(() -> consumersOver.complete(null));
     }
@@ -177,7 +177,7 @@ final class ClientQueue implements QueueStore {
         }
         final ClientConsumer consumer =
                 new ClientConsumer(calls, shared.lastNumber::incrementAndGet, slots, terms, receiver);
-        final var unused = consumer.over.thenRun(() -> {
+        final var _ = consumer.over.thenRun(() -> {
             consumers.remove(consumer);
             shared.room.release();
         });

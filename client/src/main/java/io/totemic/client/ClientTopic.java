@@ -65,7 +65,7 @@ final class ClientTopic implements TopicStore {
         private void read() {
             if (!page.isDone()) {
                 final CompletableFuture<Page> attempt = new CompletableFuture<>();
-                final var unused = attempt.whenComplete(this::onRead);
+                final var _ = attempt.whenComplete(this::onRead);
                 send(ordered, query, attempt);
             }
         }
@@ -76,7 +76,7 @@ final class ClientTopic implements TopicStore {
 
         private void onRead(final Page read, final Throwable failure) {
             if (failure == null) {
-                final var unused = ownCalls.get().thenRun(() -> {
+                final var _ = ownCalls.get().thenRun(() -> {
                     final boolean isOvertaken = firstOwn != null && firstOwn.compareTo(read.after()) <= 0;
                     page.complete(isOvertaken ? Page.startingAfter(Page.justBefore(firstOwn)) : read);
                 });
@@ -125,7 +125,7 @@ final class ClientTopic implements TopicStore {
         final List<Start> earlier = List.copyOf(starts);
         final CompletableFuture<Void> over = new CompletableFuture<>();
         earlier.forEach(start -> {
-            final var unused = start.ownCalls.updateAndGet(before -> CompletableFuture.allOf(before, over));
+            final var _ = start.ownCalls.updateAndGet(before -> CompletableFuture.allOf(before, over));
         });
         final CompletableFuture<Place> published = calls.call(
                 ordered,
@@ -138,7 +138,7 @@ final class ClientTopic implements TopicStore {
                     earlier.forEach(start -> start.onPublished(placeOf(answer)));
                     return placeOf(answer);
                 });
-        final var unused = published.whenComplete((place, failure) -> over.complete(null));
+        final var _ = published.whenComplete((place, failure) -> over.complete(null));
         return published;
     }
 
@@ -172,7 +172,7 @@ final class ClientTopic implements TopicStore {
         if (from instanceof From.Now) {
             final Start start = new Start(query);
             starts.add(start);
-            final var unused = start.page.whenComplete((read, failure) -> starts.remove(start));
+            final var _ = start.page.whenComplete((read, failure) -> starts.remove(start));
             start.read();
             return start.page;
         }
@@ -198,7 +198,7 @@ final class ClientTopic implements TopicStore {
         final Lane.Draft draft = (session, ms) -> new TopicCall.ReadEvents(
                 name, calls.mayCreate(), ms, after, isFromNow, StoredEvent.textOf(query.prefix));
         final long bytes = lane.equals(pages) ? READ_BYTES : query.prefix.length();
-        final var unused = lane.add(Lane.Kind.REPEATABLE, bytes, terms, draft)
+        final var _ = lane.add(Lane.Kind.REPEATABLE, bytes, terms, draft)
                 .thenAccept(result -> {
                     shared.remove(query, page);
                     if (result.answer() instanceof Answer.NotDone refusal) {

@@ -88,7 +88,7 @@ final class ClientWatches {
 
     private void call(final Lane.Draft draft, final Consumer<Answer> onAnswer) {
         final var terms = new Terms(loop.nowNs() + Limits.WAIT_MAX.toNanos(), false);
-        final var unused =
+        final var _ =
                 lane.add(Lane.Kind.REPEATABLE, 0, terms, draft).thenAccept(result -> onAnswer.accept(result.answer()));
     }
 

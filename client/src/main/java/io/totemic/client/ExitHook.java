@@ -42,7 +42,7 @@ final class ExitHook {
                         .awaitUninterruptibly(CompletableFuture.anyOf(onExit(), closed)),
                 "totemic-client-exit");
         unlessExiting(() -> Runtime.getRuntime().addShutdownHook(hook));
-        final var unused =
+        final var _ =
                 closed.thenRun(() -> unlessExiting(() -> Runtime.getRuntime().removeShutdownHook(hook)));
     }
 
@@ -75,7 +75,7 @@ final class ExitHook {
         } else if (session == null || session.hasUsers() || !attachment.isServing()) {
             over.complete(null);
         } else {
-            final var unused = attachment.leaveAtExit().thenRun(() -> over.complete(null));
+            final var _ = attachment.leaveAtExit().thenRun(() -> over.complete(null));
         }
     }
 }

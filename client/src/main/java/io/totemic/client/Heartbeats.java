@@ -43,9 +43,10 @@ final class Heartbeats {
         this.attachment = attachment;
         this.session = session;
         scout = new Scout(loop, session, this::resume);
-        fsm = new SessionFsm(session.timeout.toNanos(), loop.transport.servers().size() > 1, boundNs -> loop.transport
-                .jitter(Duration.ofNanos(boundNs))
-                .toNanos());
+        fsm = new SessionFsm(
+                session.timeout.toNanos(),
+                loop.transport.servers().size() > 1,
+                boundNs -> loop.transport.jitter(Duration.ofNanos(boundNs)).toNanos());
     }
 
     void start() {

@@ -63,7 +63,7 @@ final class HttpConnection implements AutoCloseable {
         try {
             tcp.setSoTimeout(1);
             try {
-                final int unused = in.read();
+                final var _ = in.read();
                 return false;
             } catch (final SocketTimeoutException quiet) {
                 tcp.setSoTimeout(0);

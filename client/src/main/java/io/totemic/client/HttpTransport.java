@@ -36,8 +36,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * The real network of a client, on blocking sockets. The HTTP client of Java 17 cannot be closed, so the connections of
- * clients that are gone would fill the budget of their node.
+ * The real network of a client, on blocking sockets.
  */
 final class HttpTransport extends RealTimeTransport {
     private static final int TOO_MANY_REQUESTS = 429;
@@ -141,7 +140,7 @@ final class HttpTransport extends RealTimeTransport {
             this.url = url;
             addresses = new Addresses(url.host(), resolver, senders);
             // The name server may be down just when the client has to move here.
-            final var unused = addresses.refresh();
+            final var _ = addresses.refresh();
         }
 
         private void onMisdirected(final boolean hadReachedNode) {
@@ -289,7 +288,7 @@ final class HttpTransport extends RealTimeTransport {
                 fresh.connect(to, server.mayBeBalanced && node != 0 ? CONNECTED_WITHIN : Duration.ZERO);
                 hasConnected = true;
                 server.shaking.add(to);
-                final var unused = sending.take();
+                final var _ = sending.take();
                 shakeHands(fresh);
                 if (sending.tryToUse(fresh)) {
                     return fresh;

@@ -147,7 +147,7 @@ final class Lane {
         if (!earlier.isDone()) {
             loop.run(() -> {
                 isBusy = true;
-                final var unused = earlier.thenRunAsync(this::resume, loop::run);
+                final var _ = earlier.thenRunAsync(this::resume, loop::run);
             });
         }
     }

@@ -232,7 +232,7 @@ final class LeasedLock implements LockGrant, LockScope.Holding {
      * for that, because one that was sent could still arrive. Each ends at its own timeout.
      */
     void afterWrites(final Runnable step) {
-        final var unused = term.openWrites().whenOver().runAfterEitherAsync(revoked, step, loop::run);
+        final var _ = term.openWrites().whenOver().runAfterEitherAsync(revoked, step, loop::run);
     }
 
     boolean hasOpenWrites() {

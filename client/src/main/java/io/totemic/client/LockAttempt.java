@@ -48,8 +48,7 @@ final class LockAttempt implements LockEngine.News {
             final LeasedLock lock = locks.request(wish);
             final LockAttempt attempt = new LockAttempt(lock, callbacks);
             reply.onAbandoned(lock::release);
-            final var unused =
-                    lock.outcome.thenAcceptAsync(outcome -> attempt.answer(reply, outcome, shownKey), callbacks);
+            final var _ = lock.outcome.thenAcceptAsync(outcome -> attempt.answer(reply, outcome, shownKey), callbacks);
         });
         return reply;
     }

@@ -62,7 +62,7 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
     public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
         final CompletableFuture<T> result = store.updates.add(key, terms, Optional.of(steps::add), function);
-        final var unused = result.whenComplete((value, failure) -> steps.add(() -> {}));
+        final var _ = result.whenComplete((value, failure) -> steps.add(() -> {}));
         try {
             while (!result.isDone()) {
                 steps.take().run();

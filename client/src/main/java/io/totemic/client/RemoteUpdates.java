@@ -142,7 +142,7 @@ final class RemoteUpdates {
                 final Consumer<Optional<Stored>> onFound,
                 final Consumer<NotDoneException> onRefused) {
             reading = read;
-            final var unused = read.whenComplete((found, failure) -> soon(() -> {
+            final var _ = read.whenComplete((found, failure) -> soon(() -> {
                 if (!equals(ports.get(name))) {
                     return;
                 }
@@ -170,7 +170,7 @@ final class RemoteUpdates {
                     PendingWrite.ofAll(all.stream().map(Terms::write).toList()));
             final CompletableFuture<MapResult> sent =
                     store.write(EncodedWrites.of(key, change).sparing(spareRevisions), shared);
-            final var unused = sent.whenComplete((result, failure) -> soon(() -> onOutcome(change, result, failure)));
+            final var _ = sent.whenComplete((result, failure) -> soon(() -> onOutcome(change, result, failure)));
             return new FunctionLine.Attempt() {
                 @Override
                 public boolean mayBeMade() {
@@ -216,7 +216,7 @@ final class RemoteUpdates {
             reading.cancel(false);
             if (equals(reserver)) {
                 // Any write to the key ends the turn.
-                final var unused = store.write(EncodedWrites.check(key.bytes(), Condition.ANY), store.calls.terms());
+                final var _ = store.write(EncodedWrites.check(key.bytes(), Condition.ANY), store.calls.terms());
             }
             leaveTurns();
         }
@@ -295,7 +295,7 @@ final class RemoteUpdates {
                 expire(line, function);
             }
         });
-        final var unused = result.whenComplete((value, failure) -> {
+        final var _ = result.whenComplete((value, failure) -> {
             if (result.isCancelled()) {
                 loop.run(() -> expire(line, function));
             }

@@ -180,7 +180,7 @@ final class Scout {
      */
     private void moveIfStillLacking(final Search.Found better, final Set<StateName> lacking) {
         final long own = turn;
-        final var unused = new Exchange(
+        final var _ = new Exchange(
                 loop,
                 session.line,
                 List.of(new SessionCall.CheckStates(List.copyOf(lacking))),
@@ -269,7 +269,7 @@ final class Scout {
             final Consumer<Optional<Answer.Checked>> onAnswer) {
         final long own = turn;
         final boolean isOwnLine = line.equals(session.line);
-        final var unused =
+        final var _ =
                 new Exchange(loop, line, List.of(new SessionCall.CheckStates(states)), Attachment.GRACE, response -> {
                     if (turn == own) {
                         onAnswer.accept(

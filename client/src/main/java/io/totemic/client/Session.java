@@ -219,7 +219,7 @@ final class Session {
     /** Any node can close the session, until that has run out anyway. */
     private void close(final Transport.Line through) {
         final Call call = new SessionCall.CloseSession(id, states());
-        final var unused = new Exchange(loop, through, List.of(call), CLOSED_WITHIN, response -> {
+        final var _ = new Exchange(loop, through, List.of(call), CLOSED_WITHIN, response -> {
             line.abandon();
             closed.complete(null);
             if (!(Attachment.answerOf(response) instanceof Answer.Done)) {
@@ -232,7 +232,7 @@ final class Session {
     private void closeOnAnyNode(final Transport.Line through, final int attempts, final int unreachable) {
         final int servers = loop.transport.servers().size();
         final List<Call> call = List.of(new SessionCall.CloseSession(id, states()));
-        final var unused = new Exchange(loop, through, call, LAST_ANSWER_WITHIN, response -> {
+        final var _ = new Exchange(loop, through, call, LAST_ANSWER_WITHIN, response -> {
             through.abandon();
             final boolean isHopeless = Attachment.is(response, Transport.Failure.UNREACHABLE)
                     || Attachment.is(response, Transport.Failure.DENIED);

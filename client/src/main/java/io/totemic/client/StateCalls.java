@@ -162,7 +162,7 @@ final class StateCalls {
             onExists();
             return read.apply(result.answer());
         });
-        final var unused = done.whenComplete((value, failure) -> {
+        final var _ = done.whenComplete((value, failure) -> {
             if (done.isCancelled()) {
                 sent.cancel(false);
             }
@@ -190,7 +190,7 @@ final class StateCalls {
     <A, T> CompletionStage<T> callBack(final CompletableFuture<A> sent, final Function<A, T> decode) {
         final Reply<T> reply = new Reply<>();
         reply.onAbandoned(() -> sent.cancel(false));
-        final var unused = sent.whenCompleteAsync(
+        final var _ = sent.whenCompleteAsync(
                 (value, failure) -> {
                     try {
                         reply.deliver(decode.apply(sent.join()));
@@ -241,7 +241,7 @@ final class StateCalls {
     }
 
     private static <T> CompletableFuture<T> endWith(final PendingWrite write, final CompletableFuture<T> sent) {
-        final var unused = sent.whenComplete((result, failure) -> write.end());
+        final var _ = sent.whenComplete((result, failure) -> write.end());
         return sent;
     }
 
@@ -275,7 +275,7 @@ final class StateCalls {
 
     /** The action must be short. */
     void onClosed(final Runnable action) {
-        final var unused = closed.thenRun(action);
+        final var _ = closed.thenRun(action);
     }
 
     void close() {
@@ -283,7 +283,7 @@ final class StateCalls {
             loop.run(() -> {
                 watches.removeAllOf(this);
                 final String why = "the " + state.kind().noun() + " is closed";
-                final var unused = CompletableFuture.allOf(
+                final var _ = CompletableFuture.allOf(
                                 lanes.stream().map(lane -> lane.close(why)).toArray(CompletableFuture<?>[]::new))
                         .runAfterBoth(ownWork, () -> drained.complete(null));
             });

@@ -382,7 +382,7 @@ public final class TotemicClient implements Coordinator {
         final S opened = typed.apply(calls);
         Handles.sharingOf(opened).closeAtOnceIf(calls::isGone);
         undrained.add(calls);
-        final var unused = calls.whenDrained().thenRun(() -> undrained.remove(calls));
+        final var _ = calls.whenDrained().thenRun(() -> undrained.remove(calls));
         return opened;
     }
 
@@ -533,7 +533,7 @@ public final class TotemicClient implements Coordinator {
                 questions.abort(CLOSED);
                 written.thenRunAsync(() -> loop.after(CLOSED_WITHIN, this::onClosed), loop::run);
                 Stall.watch(STALLED_AFTER, activities.writes()::progress, loop::after, this::onClosed);
-                final var unused = CompletableFuture.allOf(
+                final var _ = CompletableFuture.allOf(
                                 undrained.stream().map(StateCalls::whenDrained).toArray(CompletableFuture<?>[]::new))
                         .thenComposeAsync(drained -> attachment.close(), loop::run)
                         .runAfterBothAsync(written, this::onClosed, loop::run);

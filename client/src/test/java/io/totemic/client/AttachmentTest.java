@@ -32,7 +32,7 @@ final class AttachmentTest {
     void shouldLetItsHeartbeatWaitOnANodeThatDoesNotServe() {
         final PlayedNode played = new PlayedNode(Call.VERSION);
         played.isServing = false;
-        final var unused = TotemicClient.over(played);
+        final var _ = TotemicClient.over(played);
 
         played.runFor(Duration.ofMillis(1_050));
 

@@ -209,8 +209,10 @@ final class ConfReader {
     }
 
     private boolean hasPlaceFurtherOut(final String name) {
-        return open.stream().skip(1).anyMatch(section -> ConfigKeys.findSection(section.pathOf(name))
-                .isPresent());
+        return open.stream()
+                .skip(1)
+                .anyMatch(
+                        section -> ConfigKeys.findSection(section.pathOf(name)).isPresent());
     }
 
     private void push(final int line, final String name, final ConfSection.Standing standing) {

@@ -44,8 +44,10 @@ final class ConfigurationPageTest {
 
     @Test
     void shouldKnowTheSectionOfEachKey() {
-        assertThat(ConfigKeys.all()).isNotEmpty().allSatisfy(key -> assertThat(ConfigKeys.findSection(key.section()))
-                .isPresent());
+        assertThat(ConfigKeys.all())
+                .isNotEmpty()
+                .allSatisfy(
+                        key -> assertThat(ConfigKeys.findSection(key.section())).isPresent());
     }
 
     /** All keys of Corosync 3.1. None of them may be reported as unknown. */
@@ -68,8 +70,9 @@ final class ConfigurationPageTest {
 
         assertThat(totem.split(" "))
                 .allSatisfy(key -> assertThat(ConfigKeys.find("totem", key)).isPresent());
-        assertThat(link.split(" ")).allSatisfy(key -> assertThat(ConfigKeys.find("totem.interface", key))
-                .isPresent());
+        assertThat(link.split(" "))
+                .allSatisfy(key ->
+                        assertThat(ConfigKeys.find("totem.interface", key)).isPresent());
     }
 
     @Test

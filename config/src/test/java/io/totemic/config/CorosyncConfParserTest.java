@@ -170,8 +170,9 @@ final class CorosyncConfParserTest {
                 .containsExactly("crypto.conf:3: totem.crypto_cipher is 3des, must be aes256 (AES-256-GCM) or chacha20"
                         + " (ChaCha20-Poly1305), which are strong, or none");
         assertThatThrownBy(parsed::orThrow)
-                .isInstanceOfSatisfying(ConfigException.class, refused -> assertThat(refused.problems())
-                        .isEqualTo(parsed.problems()))
+                .isInstanceOfSatisfying(
+                        ConfigException.class,
+                        refused -> assertThat(refused.problems()).isEqualTo(parsed.problems()))
                 .hasMessageContaining("3des");
     }
 

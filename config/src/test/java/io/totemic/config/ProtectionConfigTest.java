@@ -147,8 +147,9 @@ class ProtectionConfigTest {
 
         assertThat(config.protection().key().load().keyId()).isBetween(1, 65_535);
         assertThat(config.toString()).doesNotContain(LONG_TEXT);
-        assertThat(config.notices()).hasSize(1).noneSatisfy(notice -> assertThat(notice.toString())
-                .contains(LONG_TEXT));
+        assertThat(config.notices())
+                .hasSize(1)
+                .noneSatisfy(notice -> assertThat(notice.toString()).contains(LONG_TEXT));
     }
 
     @Test

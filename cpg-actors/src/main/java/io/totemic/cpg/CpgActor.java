@@ -315,19 +315,23 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
             if (sending == null) {
                 break;
             }
-            if (sending instanceof Cpg.Multicast multicast) {
-                send(multicast);
-                i++;
-            } else if (sending instanceof Cpg.MulticastWhenOpen multicast) {
-                send(multicast);
-                i++;
-            } else if (sending instanceof Cpg.MulticastOnCredit batch) {
-                send(batch);
-                i += 1 + batch.payloads().size();
-            } else {
-                final Cpg.MulticastInOrder multicasts = (Cpg.MulticastInOrder) sending;
-                send(multicasts);
-                i += multicasts.payloads().size();
+            switch (sending) {
+                case Cpg.Multicast multicast -> {
+                    send(multicast);
+                    i++;
+                }
+                case Cpg.MulticastWhenOpen multicast -> {
+                    send(multicast);
+                    i++;
+                }
+                case Cpg.MulticastOnCredit batch -> {
+                    send(batch);
+                    i += 1 + batch.payloads().size();
+                }
+                case Cpg.MulticastInOrder multicasts -> {
+                    send(multicasts);
+                    i += multicasts.payloads().size();
+                }
             }
         }
         line.takeRefused(member -> core.onRefused(member, effects));
@@ -430,6 +434,7 @@ public final class CpgActor extends AbstractBehavior<ProtocolMessage> implements
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public void tell(final CpgEffect.Tell effect) {
         if (effect.event() instanceof MemberEvent.ConfigurationChanged changed && changed != lastLogged) {
             // All members of a group on this node receive the same event.

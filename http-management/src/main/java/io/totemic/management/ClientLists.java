@@ -103,9 +103,9 @@ final class ClientLists {
         final Collection<GuestView> guests = client.guests.values();
         final Optional<GuestView> latest = guests.stream().min(Comparator.comparing(GuestView::isOrphan));
         // A node keeps the session of a client that has moved away until it notices that.
-        final Optional<HostedSessions.Session> here = client.here.filter(
-                own -> latest.filter(guest -> !guest.isOrphan() && !guest.host().equals(own.node()))
-                        .isEmpty());
+        final Optional<HostedSessions.Session> here = client.here.filter(own -> latest.filter(
+                        guest -> !guest.isOrphan() && !guest.host().equals(own.node()))
+                .isEmpty());
         final String standing;
         if (guests.stream().anyMatch(GuestView::isRevoked)
                 || here.filter(HostedSessions.Session::isRevoked).isPresent()) {

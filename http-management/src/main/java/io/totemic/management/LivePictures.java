@@ -64,13 +64,19 @@ final class LivePictures {
 
     private CompletionStage<LiveView> picture() {
         final long event = node.journal().page().last();
-        return node.snapshot().thenCompose(snapshot -> status.of(snapshot, viewer)
-                .thenApply(shown -> new LiveView(
-                        node.journal().page().startedAtMs(),
-                        event,
-                        shown,
-                        RingView.of(snapshot.view(), node.journal().meter().token(), rates.latest(), Optional.empty()),
-                        QuorumView.of(snapshot.view().verdict()),
-                        LinksView.of(snapshot.view(), node.journal().host().links()))));
+        return node.snapshot()
+                .thenCompose(snapshot -> status.of(snapshot, viewer)
+                        .thenApply(shown -> new LiveView(
+                                node.journal().page().startedAtMs(),
+                                event,
+                                shown,
+                                RingView.of(
+                                        snapshot.view(),
+                                        node.journal().meter().token(),
+                                        rates.latest(),
+                                        Optional.empty()),
+                                QuorumView.of(snapshot.view().verdict()),
+                                LinksView.of(
+                                        snapshot.view(), node.journal().host().links()))));
     }
 }

@@ -77,8 +77,9 @@ final class QuorumRoutes extends AllDirectives {
     private CompletionStage<QuorumStatusView> view(final List<NodeSet> parts) {
         final CompletionStage<List<PartitionForecast>> supposed =
                 parts == null ? CompletableFuture.completedFuture(null) : quorum.whatIf(parts);
-        return quorum.lease().thenCompose(lease -> quorum.status()
-                .thenCombine(supposed, (status, each) -> QuorumStatusView.of(status, lease, each)));
+        return quorum.lease()
+                .thenCompose(lease -> quorum.status()
+                        .thenCombine(supposed, (status, each) -> QuorumStatusView.of(status, lease, each)));
     }
 
     /** Parses parts that are separated by bars, and their nodes, which are separated by commas. */

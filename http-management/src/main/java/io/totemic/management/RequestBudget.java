@@ -102,11 +102,11 @@ final class RequestBudget extends AllDirectives {
             return response;
         }
         // In copied slices, so that the end of the stream says that the client has taken nearly everything.
-        final Source<ByteString, NotUsed> slices = Source.fromIterator(
-                        () -> IntStream.iterate(0, at -> at < bytes.size(), at -> at + SLICE_BYTES)
-                                .mapToObj(at -> ByteString.fromArrayUnsafe(
-                                        bytes.slice(at, at + SLICE_BYTES).toArray()))
-                                .iterator())
+        final Source<ByteString, NotUsed> slices = Source.fromIterator(() -> IntStream.iterate(
+                                0, at -> at < bytes.size(), at -> at + SLICE_BYTES)
+                        .mapToObj(at -> ByteString.fromArrayUnsafe(
+                                bytes.slice(at, at + SLICE_BYTES).toArray()))
+                        .iterator())
                 .backpressureTimeout(CallHandler.READS_WITHIN);
         return response.withEntity(
                 HttpEntities.create(strict.getContentType(), bytes.size(), slices.via(whenSent(account::close))));

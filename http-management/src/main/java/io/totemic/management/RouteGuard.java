@@ -122,12 +122,11 @@ final class RouteGuard extends AllDirectives {
 
     private HttpResponse refusal(final Need need, final HttpRequest request) {
         final boolean isForOperators = need == Need.OPERATOR || need == Need.HOST;
-        final String what =
-                switch (need) {
-                    case OPERATOR -> request.method().isSafe() ? "reading data" : "a change";
-                    case KEYS -> "reading the keys of locks";
-                    default -> "reading this from another host";
-                };
+        final String what = switch (need) {
+            case OPERATOR -> request.method().isSafe() ? "reading data" : "a change";
+            case KEYS -> "reading the keys of locks";
+            default -> "reading this from another host";
+        };
         if (server != Server.OWN) {
             return JsonAnswers.error(StatusCodes.FORBIDDEN, what + " needs " + remedyOnPekko(need));
         }

@@ -169,8 +169,10 @@ final class StateLists {
             return Optional.empty();
         }
         final var display = new Content.Display(this::textOf, isServing(replica));
-        return Optional.of(paging.page(content.lists().get(list), Content.Row::position, row -> row.view()
-                .apply(display)));
+        return Optional.of(paging.page(
+                content.lists().get(list),
+                Content.Row::position,
+                row -> row.view().apply(display)));
     }
 
     PageView<RoleView> roles(final Paging paging) {
@@ -211,10 +213,11 @@ final class StateLists {
 
     private Stream<TableLock> locksFrom(final String position) {
         final String[] start = position.split(SEPARATOR, 2);
-        return allFrom(start[0], LOCKS).flatMap(table -> locksOf(
-                        table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
-                .filter(lock -> viewer.seesLock(groupOf(table), lock.key()))
-                .map(lock -> new TableLock(table, lock)));
+        return allFrom(start[0], LOCKS)
+                .flatMap(table -> locksOf(
+                                table, start.length > 1 && groupOf(table).equals(start[0]) ? start[1] : "")
+                        .filter(lock -> viewer.seesLock(groupOf(table), lock.key()))
+                        .map(lock -> new TableLock(table, lock)));
     }
 
     private static Stream<LockQueues.QueuedLock> locksOf(final Inspection table, final String from) {

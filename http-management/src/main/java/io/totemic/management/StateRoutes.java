@@ -86,8 +86,8 @@ final class StateRoutes extends AllDirectives {
     Route endSession() {
         return at(
                 "end-session",
-                post(() -> RouteGuard.withSender(
-                        sender -> RequestBodies.read(body -> required("id", id -> revoke(id, sender))))));
+                post(() -> RouteGuard.withSender(sender ->
+                        RequestBodies.read(body -> required("id", id -> revoke(id, sender))))));
     }
 
     private ClientLists clients() {
@@ -143,8 +143,8 @@ final class StateRoutes extends AllDirectives {
     Route recovery() {
         return at(
                 "recovery",
-                post(() -> RouteGuard.withSender(
-                        sender -> RequestBodies.read(body -> required("group", group -> recover(group, sender))))));
+                post(() -> RouteGuard.withSender(sender ->
+                        RequestBodies.read(body -> required("group", group -> recover(group, sender))))));
     }
 
     private Route at(final String name, final Route route) {
@@ -152,9 +152,11 @@ final class StateRoutes extends AllDirectives {
     }
 
     private Route required(final String name, final Function<String, Route> next) {
-        return parameterOptional(name, value -> value.map(next)
-                .orElseGet(() ->
-                        complete(JsonAnswers.error(StatusCodes.BAD_REQUEST, "the parameter " + name + " is missing"))));
+        return parameterOptional(
+                name,
+                value -> value.map(next)
+                        .orElseGet(() -> complete(
+                                JsonAnswers.error(StatusCodes.BAD_REQUEST, "the parameter " + name + " is missing"))));
     }
 
     private Route list(final String name, final BiFunction<StateLists, Paging, Paging.PageView<?>> page) {

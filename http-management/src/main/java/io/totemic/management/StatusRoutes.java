@@ -41,15 +41,13 @@ final class StatusRoutes extends AllDirectives {
     }
 
     private static HttpResponse answer(final StatusView status, final String format) {
-        final HttpResponse response =
-                switch (format) {
-                    case StatusClient.JSON -> JsonAnswers.of(StatusCodes.OK, status);
-                    case StatusClient.TEXT -> text(StatusPage.of(status, ZoneId.systemDefault(), false));
-                    case StatusClient.COLOUR -> text(StatusPage.of(status, ZoneId.systemDefault(), true));
-                    default ->
-                        JsonAnswers.error(
-                                StatusCodes.BAD_REQUEST, "format is " + format + ", must be json, text or colour");
-                };
+        final HttpResponse response = switch (format) {
+            case StatusClient.JSON -> JsonAnswers.of(StatusCodes.OK, status);
+            case StatusClient.TEXT -> text(StatusPage.of(status, ZoneId.systemDefault(), false));
+            case StatusClient.COLOUR -> text(StatusPage.of(status, ZoneId.systemDefault(), true));
+            default ->
+                JsonAnswers.error(StatusCodes.BAD_REQUEST, "format is " + format + ", must be json, text or colour");
+        };
         return response.addHeader(RawHeader.create(StatusClient.LEVEL, status.level()));
     }
 

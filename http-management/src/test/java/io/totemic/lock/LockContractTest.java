@@ -119,7 +119,7 @@ final class LockContractTest {
         final Semaphore mayEnd = new Semaphore(0);
         final Locks.Held gate = held(request("gate", Mode.EXCLUSIVE));
         for (int i = 0; i < CALLBACK_THREADS; i++) {
-            final var unused = request("gate", Mode.SHARED).thenAccept(attempt -> {
+            final var _ = request("gate", Mode.SHARED).thenAccept(attempt -> {
                 ((Locks.Held) attempt).close();
                 areBusy.countDown();
                 mayEnd.acquireUninterruptibly();

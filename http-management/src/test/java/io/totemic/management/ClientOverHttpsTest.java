@@ -16,8 +16,8 @@ import com.google.common.collect.testing.features.CollectionFeature;
 import com.google.common.collect.testing.features.CollectionSize;
 import com.google.common.collect.testing.features.MapFeature;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.totemic.client.TotemicClient;
 import io.totemic.client.transport.TlsSocket;
 import io.totemic.gateway.Gateway;
@@ -331,8 +331,8 @@ final class ClientOverHttpsTest {
     private static void assertMatches(final JsonNode document, final JsonNode content, final String json) {
         final ObjectNode schema = content.get("schema").deepCopy();
         schema.set("components", document.get("components"));
-        assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                        .getSchema(Schemas.withoutFurtherFields(schema))
+        assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                        .getSchema(Schemas.withoutFurtherFields(schema).toString())
                         .validate(json, InputFormat.JSON))
                 .as(json)
                 .isEmpty();

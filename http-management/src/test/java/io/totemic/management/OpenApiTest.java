@@ -11,8 +11,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import com.typesafe.config.ConfigFactory;
 import io.totemic.Replicas;
 import io.totemic.management.access.AccessSettings;
@@ -199,8 +199,8 @@ final class OpenApiTest {
         // References in the schema point into the document.
         final ObjectNode whole = schema.deepCopy();
         whole.set("components", document.get("components"));
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                .getSchema(Schemas.withoutFurtherFields(whole))
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(Schemas.withoutFurtherFields(whole).toString())
                 .validate(json, InputFormat.JSON)
                 .stream()
                 .map(Object::toString)

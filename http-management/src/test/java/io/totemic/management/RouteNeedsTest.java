@@ -189,28 +189,29 @@ final class RouteNeedsTest {
 
     @Test
     void shouldAskOfEachCallerWhatTheDocumentSays() {
-        paths.properties().forEach(path -> path.getValue().properties().forEach(method -> {
-            if (ClientRoutes.serves(HttpRequest.create(path.getKey()))) {
-                return;
-            }
-            final String needs = method.getValue().path("x-needs").asText();
-            final HttpRequest request = HttpRequest.create(uriOf(path.getKey()))
-                    .withMethod(HttpMethods.lookup(method.getKey().toUpperCase(Locale.ROOT))
-                            .orElseThrow());
-            final List<Boolean> admitted = List.of(
-                    isAdmitted(withTokens, from(ELSEWHERE, null, request)),
-                    isAdmitted(withoutTokens, from(ELSEWHERE, null, request)),
-                    isAdmitted(withTokens, from(HERE, null, request)),
-                    isAdmitted(withTokens, from(HERE, TEAM, request)));
+        paths.properties()
+                .forEach(path -> path.getValue().properties().forEach(method -> {
+                    if (ClientRoutes.serves(HttpRequest.create(path.getKey()))) {
+                        return;
+                    }
+                    final String needs = method.getValue().path("x-needs").asText();
+                    final HttpRequest request = HttpRequest.create(uriOf(path.getKey()))
+                            .withMethod(HttpMethods.lookup(method.getKey().toUpperCase(Locale.ROOT))
+                                    .orElseThrow());
+                    final List<Boolean> admitted = List.of(
+                            isAdmitted(withTokens, from(ELSEWHERE, null, request)),
+                            isAdmitted(withoutTokens, from(ELSEWHERE, null, request)),
+                            isAdmitted(withTokens, from(HERE, null, request)),
+                            isAdmitted(withTokens, from(HERE, TEAM, request)));
 
-            assertThat(admitted)
-                    .as(path.getKey() + " needs " + needs)
-                    .containsExactly(
-                            needs.equals("nothing"),
-                            needs.matches("nothing|.*if the server has tokens"),
-                            needs.matches("nothing|loopback .*"),
-                            needs.matches("nothing|.*any token.*"));
-        }));
+                    assertThat(admitted)
+                            .as(path.getKey() + " needs " + needs)
+                            .containsExactly(
+                                    needs.equals("nothing"),
+                                    needs.matches("nothing|.*if the server has tokens"),
+                                    needs.matches("nothing|loopback .*"),
+                                    needs.matches("nothing|.*any token.*"));
+                }));
     }
 
     @Test

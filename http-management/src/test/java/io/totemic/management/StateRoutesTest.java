@@ -10,8 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.roles.Redundancy;
 import io.totemic.roles.Roles;
@@ -97,9 +98,9 @@ final class StateRoutesTest {
         while (cursor != null) {
             final JsonNode page = json.readTree(send("GET", "/cluster/" + route + "?cursor=" + cursor + query)
                     .body());
-            assertThat(JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012)
-                            .getSchema(Schemas.withoutFurtherFields(schema))
-                            .validate(page))
+            assertThat(SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                            .getSchema(Schemas.withoutFurtherFields(schema).toString())
+                            .validate(page.toString(), InputFormat.JSON))
                     .isEmpty();
             all.addAll(page.findValuesAsText(field));
             cursor = page.get("next").textValue();

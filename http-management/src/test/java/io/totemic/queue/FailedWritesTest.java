@@ -132,11 +132,12 @@ final class FailedWritesTest {
         final Topic<Mail> topic = open(user, totemic -> totemic.topic(name, Mail.class));
         final CountDownLatch done = new CountDownLatch(200);
 
-        IntStream.range(0, 200).forEach(any -> queue.put(PLAIN).thenRun(() -> {
-            queue.putAndWait(PLAIN);
-            topic.publishAndWait("", PLAIN);
-            done.countDown();
-        }));
+        IntStream.range(0, 200)
+                .forEach(any -> queue.put(PLAIN).thenRun(() -> {
+                    queue.putAndWait(PLAIN);
+                    topic.publishAndWait("", PLAIN);
+                    done.countDown();
+                }));
 
         done.await();
         assertThat(queue.counts().toCompletableFuture().get().ready()).isEqualTo(400);

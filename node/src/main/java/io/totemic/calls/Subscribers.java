@@ -99,8 +99,9 @@ public final class Subscribers<S, E> {
 
     /** No further state follows: those that are behind are told of the latest one all the same. */
     public void flush() {
-        all.stream().filter(each -> each.isBehind).forEach(each -> step.apply(each.told, latest)
-                .ifPresent(each.actor::tell));
+        all.stream()
+                .filter(each -> each.isBehind)
+                .forEach(each -> step.apply(each.told, latest).ifPresent(each.actor::tell));
         all.clear();
     }
 

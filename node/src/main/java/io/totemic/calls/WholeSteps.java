@@ -46,6 +46,7 @@ public final class WholeSteps<T> extends BehaviorInterceptor<T, T> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public Behavior<T> aroundReceive(
             final TypedActorContext<T> context, final T message, final ReceiveTarget<T> target) {
         if (isInStep) {
@@ -62,6 +63,7 @@ public final class WholeSteps<T> extends BehaviorInterceptor<T, T> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public Behavior<T> aroundSignal(
             final TypedActorContext<T> context, final Signal signal, final SignalTarget<T> target) {
         final boolean wasInStep = isInStep;

@@ -111,7 +111,8 @@ final class DnsLookup implements NodeLookup {
         return nodes;
     }
 
-    @SuppressWarnings("BanJNDI") // unlike LDAP, the context of DNS creates no objects from what it receives
+    @SuppressWarnings({"BanJNDI", "MixedMutabilityReturnType"
+    }) // unlike LDAP, the context of DNS creates no objects from what it receives
     private static List<String> records(final DirContext servers, final String name, final String type)
             throws NamingException {
         final List<String> records = new ArrayList<>();

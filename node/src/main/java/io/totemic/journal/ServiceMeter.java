@@ -110,8 +110,9 @@ public final class ServiceMeter {
     }
 
     private static <K> Map<K, Long> sums(final Map<K, LongAdder> counters) {
-        return counters.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue()
-                .sum()));
+        return counters.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().sum()));
     }
 
     public Map<Calls, Long> calls() {
@@ -119,8 +120,9 @@ public final class ServiceMeter {
     }
 
     public Map<String, Durations.Snapshot> timesByCall() {
-        return timesByCall.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue()
-                .snapshot()));
+        return timesByCall.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().snapshot()));
     }
 
     /** The times of all calls that are not meant to wait. */

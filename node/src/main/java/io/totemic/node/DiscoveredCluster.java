@@ -80,7 +80,7 @@ final class DiscoveredCluster implements DiscoveredNode {
         final NodeId any = NodeId.of(1);
         final ClusterConfig config = settings(any, new TreeMap<>(Map.of(any, new ListedNode("127.0.0.1", 1))), true)
                 .cluster();
-        final var unused = StateDirectory.ofAllNodes(config.system().stateDir());
+        final var _ = StateDirectory.ofAllNodes(config.system().stateDir());
     }
 
     private TotemicSettings settings(

@@ -114,6 +114,7 @@ final class FailStop {
         }
 
         @Override
+        @SuppressWarnings("ReferenceEquality") // the same object is meant
         public Behavior<T> aroundReceive(
                 final TypedActorContext<T> context, final T message, final ReceiveTarget<T> target) {
             if (hasFailed()) {

@@ -305,7 +305,8 @@ public final class NodeFacade implements TotemicNode {
     @Override
     public CompletionStage<Done> whenTerminated() {
         // Callbacks of a future run last to first, and one of the caller must not hold up the end of all other calls.
-        return terminated.minimalCompletionStage().whenComplete((done, failure) -> services.users()
-                .end());
+        return terminated
+                .minimalCompletionStage()
+                .whenComplete((done, failure) -> services.users().end());
     }
 }

@@ -112,8 +112,9 @@ public final class NodeStarter implements NodeLifecycle {
         if (!isGiven) {
             // For replicas that are opened before the start has read the settings.
             resources.budget().limitByHeap(Runtime.getRuntime().maxMemory());
-            InventoryGroup.attach(node, task -> system.scheduler()
-                    .scheduleOnce(InventoryGroup.PATIENCE, task, system.executionContext()));
+            InventoryGroup.attach(
+                    node,
+                    task -> system.scheduler().scheduleOnce(InventoryGroup.PATIENCE, task, system.executionContext()));
             // Requests wait for a start that may never come.
             system.getWhenTerminated().whenComplete((done, failure) -> {
                 protocolActors.completeExceptionally(new IllegalStateException("the actor system has terminated"));

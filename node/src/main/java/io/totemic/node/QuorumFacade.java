@@ -113,7 +113,8 @@ final class QuorumFacade implements Quorum {
     }
 
     <T> CompletionStage<T> ask(final Function<ActorRef<T>, VoteQuorum.Command> question) {
-        return requests.ask("totemic-quorum-question", (started, asker) -> started.votequorum()
-                .tell(question.apply(asker)));
+        return requests.ask(
+                "totemic-quorum-question",
+                (started, asker) -> started.votequorum().tell(question.apply(asker)));
     }
 }

@@ -225,12 +225,14 @@ public record NodeSettings(
      * May block, see {@link AeronLinks#refusalOf}.
      */
     public Optional<String> addressRefusal(final ClusterConfig next, final LinkState state) {
-        return next.nodeList().find(self.nodeId()).flatMap(node -> next.links().all().stream()
-                .filter(link -> !isListening(node.addressOn(link.number()), link.port()))
-                .flatMap(link -> AeronLinks.refusalOf(
-                        node.addressOn(link.number()), link.port(), port -> state.holds(link.number(), port))
-                        .stream())
-                .findFirst());
+        return next.nodeList()
+                .find(self.nodeId())
+                .flatMap(node -> next.links().all().stream()
+                        .filter(link -> !isListening(node.addressOn(link.number()), link.port()))
+                        .flatMap(link -> AeronLinks.refusalOf(
+                                node.addressOn(link.number()), link.port(), port -> state.holds(link.number(), port))
+                                .stream())
+                        .findFirst());
     }
 
     private boolean isListening(final String address, final int port) {

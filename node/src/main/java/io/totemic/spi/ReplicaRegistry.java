@@ -316,7 +316,7 @@ public final class ReplicaRegistry {
                 export.records().completeExceptionally(new IllegalStateException("it is closed"));
             }
         }
-        final var unused = CompletableFuture.allOf(ready.toArray(CompletableFuture<?>[]::new))
+        final var _ = CompletableFuture.allOf(ready.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((all, someFailure) -> cut.fix());
         return records;
     }

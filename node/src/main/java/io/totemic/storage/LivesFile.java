@@ -116,8 +116,8 @@ public record LivesFile(StateFiles files, NodeId node) {
                 body.append("cluster " + life.cluster() + " has " + group + "\n");
             }
         });
-        census.ifPresent(
-                taken -> body.append("census " + taken.cluster() + " " + Long.toHexString(taken.roster()) + " !"
+        census.ifPresent(taken ->
+                body.append("census " + taken.cluster() + " " + Long.toHexString(taken.roster()) + " !"
                         + taken.files().stream()
                                 .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8))
                                 .collect(Collectors.joining("/"))

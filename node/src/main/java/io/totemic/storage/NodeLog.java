@@ -214,7 +214,7 @@ final class NodeLog {
         outcomes.clear();
         checkpoints.clear();
         try {
-            final var unused = close();
+            final var _ = close();
         } catch (final RejectedExecutionException threadsHaveEnded) {
             closeFile();
         }

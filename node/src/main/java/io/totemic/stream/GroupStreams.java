@@ -65,7 +65,7 @@ public final class GroupStreams {
                     final Sender<T> sender = new Sender<>(group, options, materializer.system());
                     return Flow.<T>create().mapAsync(1, message -> sender.untilAccepted(message, 0));
                 })
-                .mapMaterializedValue(unused -> NotUsed.getInstance());
+                .mapMaterializedValue(_ -> NotUsed.getInstance());
     }
 
     /**

@@ -156,8 +156,9 @@ final class KeyBytesTest {
             })
     void shouldWriteTheFrozenBytesWhateverTheSettings(final String settings) throws IOException {
         final List<String> frozen = linesOf("key-bytes.txt");
-        with(settings, system -> assertThat(PrintKeys.lines(system, FROZEN_SEEDS))
-                .containsExactlyElementsOf(frozen));
+        with(
+                settings,
+                system -> assertThat(PrintKeys.lines(system, FROZEN_SEEDS)).containsExactlyElementsOf(frozen));
     }
 
     @ParameterizedTest
@@ -221,10 +222,12 @@ final class KeyBytesTest {
 
     @Test
     void shouldRefuseAKeyWhoseBytesDifferEachTime() {
-        with("", system -> assertThatThrownBy(
-                        () -> codec(system, Identified.class).encodeKey(new Identified()))
-                .isInstanceOf(UnsendableMessageException.class)
-                .hasMessageContaining("a copy of it has other bytes"));
+        with(
+                "",
+                system -> assertThatThrownBy(
+                                () -> codec(system, Identified.class).encodeKey(new Identified()))
+                        .isInstanceOf(UnsendableMessageException.class)
+                        .hasMessageContaining("a copy of it has other bytes"));
     }
 
     @Test

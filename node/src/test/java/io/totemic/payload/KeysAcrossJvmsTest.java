@@ -5,24 +5,28 @@
 package io.totemic.payload;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** JVMs of two versions, with other orders of loading classes, locales and settings, write equal keys alike. */
+/** JVMs with other orders of loading classes, locales and settings, write equal keys alike. */
 @Tag("full")
 final class KeysAcrossJvmsTest {
     private static final int SEEDS = 60;
+
+    /** The digest of what Java 17 and Jackson 2.21 have written, as in the files of 0.6. */
+    private static final String WRITTEN_BY_JAVA_17 = "95703e592363101431fa95d0645649907eb4b83c2d3a420f23f313583198e2fb";
+
     private static final String JACKSON = "-Dpekko.serialization.jackson.";
     private static final List<String> OTHER_SETTINGS = List.of(
             JACKSON + "serialization-features.WRITE_DATES_AS_TIMESTAMPS=on",
@@ -36,43 +40,21 @@ final class KeysAcrossJvmsTest {
 
     @Test
     void shouldWriteEqualBytes() throws Exception {
-        final Path java17 = java(17);
-        final Path java25 = java(25);
-        final List<String> first = keys(java17, PrintKeys.FirstU.class, List.of());
+        final List<String> first = keys(PrintKeys.FirstU.class, List.of());
 
         assertThat(first).hasSize(SEEDS * KeySamples.kinds().size()).noneMatch(line -> line.contains("refused"));
         assertThat(first).containsAll(KeyBytesTest.linesOf("key-bytes.txt"));
-        assertThat(keys(java17, PrintKeys.FirstV.class, OTHER_SETTINGS)).isEqualTo(first);
-        assertThat(keys(java25, PrintKeys.FirstV.class, List.of())).isEqualTo(first);
-        assertThat(keys(java25, PrintKeys.FirstU.class, OTHER_SETTINGS)).isEqualTo(first);
+        assertThat(sha256(first)).isEqualTo(WRITTEN_BY_JAVA_17);
+        assertThat(keys(PrintKeys.FirstV.class, OTHER_SETTINGS)).isEqualTo(first);
     }
 
-    /** This JVM, the one that {@code JAVA25_HOME} or its like names, or one in the usual folder. */
-    private static Path java(final int version) throws IOException {
-        final List<Path> homes = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
-        Optional.ofNullable(System.getenv("JAVA" + version + "_HOME"))
-                .map(Path::of)
-                .ifPresent(homes::add);
-        if (Files.isDirectory(Path.of("/usr/lib/jvm"))) {
-            try (Stream<Path> installed = Files.list(Path.of("/usr/lib/jvm"))) {
-                installed.sorted().forEach(homes::add);
-            }
-        }
-        Path found = null;
-        for (final Path home : homes) {
-            final Path release = home.resolve("release");
-            if (found == null
-                    && Files.exists(release)
-                    && Files.readString(release).contains("JAVA_VERSION=\"" + version)) {
-                found = home.resolve("bin/java");
-            }
-        }
-        assumeTrue(found != null, "install Java " + version + ", or set JAVA" + version + "_HOME");
-        return found;
+    private static String sha256(final List<String> lines) throws NoSuchAlgorithmException {
+        final byte[] text = (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text));
     }
 
-    private List<String> keys(final Path java, final Class<?> loadedFirst, final List<String> settings)
-            throws Exception {
+    private List<String> keys(final Class<?> loadedFirst, final List<String> settings) throws Exception {
+        final Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         final List<String> command =
                 new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
         command.addAll(settings);

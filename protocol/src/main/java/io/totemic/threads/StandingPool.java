@@ -48,7 +48,7 @@ public final class StandingPool {
     private static void await(final CountDownLatch started) {
         try {
             // After the limit, the threads that are missing start when they are needed.
-            final boolean unused = started.await(START_LIMIT_S, TimeUnit.SECONDS);
+            final var _ = started.await(START_LIMIT_S, TimeUnit.SECONDS);
         } catch (final InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

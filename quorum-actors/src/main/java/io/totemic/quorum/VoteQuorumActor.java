@@ -316,19 +316,15 @@ public final class VoteQuorumActor extends AbstractBehavior<ProtocolMessage> imp
     }
 
     private Behavior<ProtocolMessage> onDevice(final VoteQuorum.DeviceCommand command) {
-        final Optional<DeviceRefusal> refusal;
-        if (command instanceof VoteQuorum.RegisterDevice m) {
-            refusal = core.onDeviceRegistered(m.name(), effects);
-        } else if (command instanceof VoteQuorum.UnregisterDevice m) {
-            refusal = core.onDeviceUnregistered(m.name(), effects);
-        } else if (command instanceof VoteQuorum.PollDevice m) {
-            refusal = core.onDevicePolled(m.name(), m.isCast(), m.ringId(), time.nowNs(), effects);
-        } else if (command instanceof VoteQuorum.RenameDevice m) {
-            refusal = core.onDeviceRenamed(m.name(), m.newName(), effects);
-        } else {
-            final VoteQuorum.DeviceMasterWins m = (VoteQuorum.DeviceMasterWins) command;
-            refusal = core.onDeviceMasterWins(m.name(), m.isAllowed(), effects);
-        }
+
+        final Optional<DeviceRefusal> refusal = switch (command) {
+            case VoteQuorum.RegisterDevice m -> core.onDeviceRegistered(m.name(), effects);
+            case VoteQuorum.UnregisterDevice m -> core.onDeviceUnregistered(m.name(), effects);
+            case VoteQuorum.PollDevice m ->
+                core.onDevicePolled(m.name(), m.isCast(), m.ringId(), time.nowNs(), effects);
+            case VoteQuorum.RenameDevice m -> core.onDeviceRenamed(m.name(), m.newName(), effects);
+            case VoteQuorum.DeviceMasterWins m -> core.onDeviceMasterWins(m.name(), m.isAllowed(), effects);
+        };
         if (refusal.isEmpty()) {
             deviceCallers.add(command.replyTo());
         } else {

@@ -213,8 +213,9 @@ final class EverydayTypesTest {
                 kind(
                         PayloadType.of(BigDecimal.class),
                         random -> BigDecimal.valueOf(random.nextLong(-3, 3) * 100, random.nextInt(-3, 4))),
-                kind(PayloadType.of(BigInteger.class), random -> BigInteger.valueOf(random.nextLong())
-                        .pow(3)),
+                kind(
+                        PayloadType.of(BigInteger.class),
+                        random -> BigInteger.valueOf(random.nextLong()).pow(3)),
                 kind(PayloadType.of(UUID.class), random -> new UUID(random.nextLong(), random.nextLong())),
                 kind(PayloadType.of(URI.class), random -> URI.create("urn:order:" + random.nextInt())),
                 kind(
@@ -229,8 +230,9 @@ final class EverydayTypesTest {
                 kind(PayloadType.of(LocalDate.class), random -> time(random).toLocalDate()),
                 kind(PayloadType.of(LocalTime.class), random -> time(random).toLocalTime()),
                 kind(PayloadType.of(LocalDateTime.class), random -> time(random).toLocalDateTime()),
-                kind(PayloadType.of(OffsetDateTime.class), random -> time(random)
-                        .toOffsetDateTime()),
+                kind(
+                        PayloadType.of(OffsetDateTime.class),
+                        random -> time(random).toOffsetDateTime()),
                 kind(PayloadType.of(ZonedDateTime.class), random -> time(random)),
                 kind(PayloadType.of(ZoneId.class), random -> time(random).getZone()),
                 kind(PayloadType.of(YearMonth.class), random -> YearMonth.from(time(random))),
@@ -239,8 +241,9 @@ final class EverydayTypesTest {
                         random -> Date.from(time(random).toInstant())),
                 kind(PayloadType.of(DayOfWeek.class), random -> any(random, DayOfWeek.values())),
                 kind(PayloadType.of(byte[].class), random -> text(random).getBytes(StandardCharsets.UTF_8)),
-                kind(PayloadType.of(long[].class), random -> random.longs(random.nextInt(4))
-                        .toArray()),
+                kind(
+                        PayloadType.of(long[].class),
+                        random -> random.longs(random.nextInt(4)).toArray()),
                 kind(PayloadType.of(Order.class), random -> new Order(random.nextInt(9))),
                 kind(
                         PayloadType.of(Flagged.class),

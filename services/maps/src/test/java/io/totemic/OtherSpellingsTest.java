@@ -172,12 +172,17 @@ final class OtherSpellingsTest {
 
     static Stream<Named<Consumer<Map<Invoice, String>>>> removals() {
         return Stream.of(
-                Named.of("by value", map -> assertThat(map.remove(TWICE, "second"))
-                        .isTrue()),
-                Named.of("by a function", map -> assertThat(map.compute(TWICE, (key, value) -> null))
-                        .isNull()),
-                Named.of("by a predicate", map -> assertThat(map.values().removeIf("second"::equals))
-                        .isTrue()),
+                Named.of(
+                        "by value",
+                        map -> assertThat(map.remove(TWICE, "second")).isTrue()),
+                Named.of(
+                        "by a function",
+                        map -> assertThat(map.compute(TWICE, (key, value) -> null))
+                                .isNull()),
+                Named.of(
+                        "by a predicate",
+                        map -> assertThat(map.values().removeIf("second"::equals))
+                                .isTrue()),
                 Named.of("by an iterator", map -> {
                     final Iterator<String> values = map.values().iterator();
                     while (values.hasNext()) {

@@ -182,7 +182,7 @@ public final class DrivenRun {
             apply(new Action.Leave(node));
         } else if (handingOver.add(node)) {
             // A node that fails meanwhile ends at that moment, without an action.
-            final var unused = actorsOf(node).totemic().whenTerminated().exceptionally(failure -> {
+            final var _ = actorsOf(node).totemic().whenTerminated().exceptionally(failure -> {
                 scheduling.schedule(1, this::startAgain);
                 return null;
             });

@@ -73,6 +73,7 @@ final class ErrorFuse extends ArrayList<Object> {
     }
 
     /** Whether this fuse has thrown {@code thrown}. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     boolean hasThrown(final Throwable thrown) {
         return thrown == exception || thrown == error;
     }

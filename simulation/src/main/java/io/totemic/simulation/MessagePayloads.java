@@ -82,6 +82,7 @@ final class MessagePayloads {
         return number >= 0 && Arrays.equals(payload, shortContent(number, payload.length));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private boolean isLongWhole(final MessageId message, final byte[] payload) {
         if (payload == lastWhole) {
             // Members on one node receive the same array.

@@ -109,7 +109,7 @@ final class NodeActors {
         }
         totemic = new NodeFacade(() -> self, doors, node.terminated(), applicationSide(), resources);
         // Runs without durable states need not list any files.
-        final var unused = CompletableFuture.anyOf(
+        final var _ = CompletableFuture.anyOf(
                         resources.files().whenUsed().toCompletableFuture(),
                         resources.registry().keeping().whenBegun().toCompletableFuture())
                 .thenRun(() -> InventoryGroup.attach(

@@ -35,6 +35,7 @@ public final class PekkoLog implements LoggingFilter {
         system.eventStream().subscribe(listener, Logging.LogEvent.class);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private static void onEvent(final Logging.LogEvent event, final UserCode code) {
         final Throwable cause =
                 event instanceof Logging.Error error && error.cause() != Logging.noCause() ? error.cause() : null;
@@ -48,12 +49,13 @@ public final class PekkoLog implements LoggingFilter {
 
     /** Whether a dispatcher is logging what a task or a Scala callback has thrown. */
     private static boolean isOfTask() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .dropWhile(name -> !name.startsWith("org.apache.pekko.event."))
-                .dropWhile(name -> name.startsWith("org.apache.pekko.event.") || name.startsWith("scala."))
-                .findFirst()
-                .filter(publisher -> publisher.startsWith("org.apache.pekko.dispatch."))
-                .isPresent());
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .dropWhile(name -> !name.startsWith("org.apache.pekko.event."))
+                        .dropWhile(name -> name.startsWith("org.apache.pekko.event.") || name.startsWith("scala."))
+                        .findFirst()
+                        .filter(publisher -> publisher.startsWith("org.apache.pekko.dispatch."))
+                        .isPresent());
     }
 
     @Override

@@ -68,14 +68,16 @@ final class QuorumOperator {
 
     /** Applies an action about votes; returns false if the action is about something else. */
     boolean apply(final Action action) {
-        if (action instanceof Action.SetVotes set) {
-            tell(set.node(), place -> new VoteQuorum.SetVotes(set.of(), set.votes(), place.answers));
-        } else if (action instanceof Action.SetExpectedVotes set) {
-            tell(set.node(), place -> new VoteQuorum.SetExpectedVotes(set.votes(), place.answers));
-        } else if (action instanceof Action.CancelWaitForAll cancel) {
-            tell(cancel.node(), place -> new VoteQuorum.CancelWaitForAll(place.answers));
-        } else {
-            return false;
+        switch (action) {
+            case Action.SetVotes set ->
+                tell(set.node(), place -> new VoteQuorum.SetVotes(set.of(), set.votes(), place.answers));
+            case Action.SetExpectedVotes set ->
+                tell(set.node(), place -> new VoteQuorum.SetExpectedVotes(set.votes(), place.answers));
+            case Action.CancelWaitForAll cancel ->
+                tell(cancel.node(), place -> new VoteQuorum.CancelWaitForAll(place.answers));
+            default -> {
+                return false;
+            }
         }
         return true;
     }

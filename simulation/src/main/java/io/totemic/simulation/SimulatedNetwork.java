@@ -174,27 +174,28 @@ final class SimulatedNetwork {
 
     /** Applies an action about the network; returns false if the action is about something else. */
     boolean apply(final Action action) {
-        if (action instanceof Action.Partition partition) {
-            partition(partition);
-        } else if (action instanceof Action.Join) {
-            Arrays.fill(partOf, 0);
-        } else if (action instanceof Action.Cut cut) {
-            setCut(cut.from(), cut.to(), true);
-        } else if (action instanceof Action.Mend mend) {
-            setCut(mend.from(), mend.to(), false);
-        } else if (action instanceof Action.Degrade degrade) {
-            for (final FrameStream stream : degrade.streams()) {
-                degrade(degrade.from(), degrade.to(), stream, degrade.conditions());
+        switch (action) {
+            case Action.Partition partition -> partition(partition);
+            case Action.Join _ -> Arrays.fill(partOf, 0);
+            case Action.Cut cut -> setCut(cut.from(), cut.to(), true);
+            case Action.Mend mend -> setCut(mend.from(), mend.to(), false);
+            case Action.Degrade degrade -> {
+                for (final FrameStream stream : degrade.streams()) {
+                    degrade(degrade.from(), degrade.to(), stream, degrade.conditions());
+                }
             }
-        } else if (action instanceof Action.Congest congest) {
-            ports[congest.node().value()] =
-                    congest.port().equals(PortConditions.CLEAR) ? null : new SimulatedPort(scheduling, congest.port());
-        } else if (action instanceof Action.Restore restore) {
-            for (final FrameStream stream : FrameStream.values()) {
-                degrade(restore.from(), restore.to(), stream, usual);
+            case Action.Congest congest ->
+                ports[congest.node().value()] = congest.port().equals(PortConditions.CLEAR)
+                        ? null
+                        : new SimulatedPort(scheduling, congest.port());
+            case Action.Restore restore -> {
+                for (final FrameStream stream : FrameStream.values()) {
+                    degrade(restore.from(), restore.to(), stream, usual);
+                }
             }
-        } else {
-            return false;
+            default -> {
+                return false;
+            }
         }
         return true;
     }

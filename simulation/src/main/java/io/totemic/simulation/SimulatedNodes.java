@@ -390,12 +390,11 @@ final class SimulatedNodes {
     }
 
     private void sendLastWill(final Place place, final Action.TellWill received) {
-        final LastWill will =
-                switch (received.life()) {
-                    case LAST -> place.running == null && place.leaving == null ? place.will : null;
-                    case BEFORE -> place.willBefore;
-                    case FORGED -> LastWill.draw(received.node(), scheduling.random()::nextLong);
-                };
+        final LastWill will = switch (received.life()) {
+            case LAST -> place.running == null && place.leaving == null ? place.will : null;
+            case BEFORE -> place.willBefore;
+            case FORGED -> LastWill.draw(received.node(), scheduling.random()::nextLong);
+        };
         if (will != null) {
             network.sendLastWill(will);
         }

@@ -81,6 +81,7 @@ public final class SimulatedScheduler extends AbstractScheduler implements Sched
         }
 
         /** Such a timer only puts a message into the mailbox of its own actor. */
+        @SuppressWarnings("ReferenceEquality") // the same object is meant
         private boolean isOfActor() {
             final String name = runnable.getClass().getName();
             return executor == ExecutionContext.parasitic$.MODULE$

@@ -202,12 +202,11 @@ final class Workload implements SimulatedNodes.Lives {
         if (number == 0 && maxBytes == CpgMessage.PIECE_MAX_BYTES) {
             return maxBytes;
         }
-        final int most =
-                switch (scheduling.random().nextInt(LARGE_ONES)) {
-                    case 0 -> maxBytes;
-                    case 1, 2, 3 -> MessagePayloads.HEADER_BYTES;
-                    default -> SMALL_BYTES;
-                };
+        final int most = switch (scheduling.random().nextInt(LARGE_ONES)) {
+            case 0 -> maxBytes;
+            case 1, 2, 3 -> MessagePayloads.HEADER_BYTES;
+            default -> SMALL_BYTES;
+        };
         return 1 + scheduling.random().nextInt(Math.min(most, maxBytes));
     }
 

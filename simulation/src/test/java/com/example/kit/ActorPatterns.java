@@ -105,8 +105,11 @@ final class ActorPatterns {
     }
 
     private static CompletionStage<?> adaptedResponse(final ActorContext<?> parent) {
-        return collect(parent, 1, context -> context.spawnAnonymous(echo())
-                .tell(new Query("a", context.messageAdapter(String.class, answer -> answer))));
+        return collect(
+                parent,
+                1,
+                context -> context.spawnAnonymous(echo())
+                        .tell(new Query("a", context.messageAdapter(String.class, answer -> answer))));
     }
 
     private static CompletionStage<?> ask(final ActorContext<?> parent) {
@@ -149,11 +152,14 @@ final class ActorPatterns {
     }
 
     private static CompletionStage<?> aggregator(final ActorContext<?> parent) {
-        return collect(parent, 2, context -> context.spawnAnonymous(echo())
-                .tell(new Query("a", context.messageAdapter(String.class, answer -> {
-                    context.setReceiveTimeout(SHORT, "timeout");
-                    return answer;
-                }))));
+        return collect(
+                parent,
+                2,
+                context -> context.spawnAnonymous(echo())
+                        .tell(new Query("a", context.messageAdapter(String.class, answer -> {
+                            context.setReceiveTimeout(SHORT, "timeout");
+                            return answer;
+                        }))));
     }
 
     private static CompletionStage<?> tailChopping(final ActorContext<?> parent) {
@@ -296,10 +302,13 @@ final class ActorPatterns {
     }
 
     private static CompletionStage<?> circuitBreaker(final ActorContext<?> parent) {
-        return collect(parent, 2, context -> CircuitBreaker.create(
-                        context.getSystem().classicSystem().scheduler(), 1, SHORT, SHORT)
-                .addOnOpenListener(() -> context.getSelf().tell("open"))
-                .addOnHalfOpenListener(() -> context.getSelf().tell("half open"))
-                .callWithCircuitBreakerCS(CompletableFuture<String>::new));
+        return collect(
+                parent,
+                2,
+                context -> CircuitBreaker.create(
+                                context.getSystem().classicSystem().scheduler(), 1, SHORT, SHORT)
+                        .addOnOpenListener(() -> context.getSelf().tell("open"))
+                        .addOnHalfOpenListener(() -> context.getSelf().tell("half open"))
+                        .callWithCircuitBreakerCS(CompletableFuture<String>::new));
     }
 }

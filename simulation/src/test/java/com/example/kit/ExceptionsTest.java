@@ -166,8 +166,10 @@ final class ExceptionsTest {
                 inThread(totemic -> {
                     totemic.topic("news", String.class).publishAndWait("key", "wrong");
                     totemic.topic("news", String.class)
-                            .subscribe(From.oldest(), "", (place, key, value) -> assertThat(value)
-                                    .isEqualTo("right"));
+                            .subscribe(
+                                    From.oldest(),
+                                    "",
+                                    (place, key, value) -> assertThat(value).isEqualTo("right"));
                 }),
                 inActor(context -> Source.single("wrong")
                         .map(value -> assertThat(value).isEqualTo("right"))

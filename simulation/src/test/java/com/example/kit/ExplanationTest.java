@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a failure tells, and what a test can demand of its seeds. */
 final class ExplanationTest {
 
+    @SuppressWarnings("InlineFormatString") // the text is too long to stand in its call
     private static final String PASTED = """
             import static io.totemic.simulation.kit.SimulatedCluster.nodes;
             import io.totemic.protocol.NodeId;
@@ -158,8 +159,10 @@ final class ExplanationTest {
     @Tag("full")
     @Tag("virtual")
     void shouldKeepANodeAwayUntilAnotherOneLeads() {
-        final String message = catchThrowable(
-                        () -> Seeds.ofNodes(3).from(2).count(1).check(cluster -> {
+        final String message = catchThrowable(() -> Seeds.ofNodes(3)
+                        .from(2)
+                        .count(1)
+                        .check(cluster -> {
                             final int[] lastToAct = {0};
                             cluster.start().startThreadOnEach("main", totemic -> {
                                 final Election election = totemic.election("billing");

@@ -38,11 +38,13 @@ final class Payouts {
     }
 
     static void begin(final SimulatedCluster cluster, final Bank bank, final WorkQueue.Handler<String> pay) {
-        cluster.start().startThreadOnEach("main", totemic -> totemic.queue("payouts", String.class)
-                .consume(1, job -> {
-                    pay.handle(job);
-                    Thread.sleep(1_000);
-                }));
+        cluster.start()
+                .startThreadOnEach(
+                        "main",
+                        totemic -> totemic.queue("payouts", String.class).consume(1, job -> {
+                            pay.handle(job);
+                            Thread.sleep(1_000);
+                        }));
         for (int i = 1; i <= 20; i++) {
             cluster.coordinator(1).queue("payouts", String.class).putAndWait("customer " + i);
         }

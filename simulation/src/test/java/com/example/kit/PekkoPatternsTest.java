@@ -34,7 +34,7 @@ final class PekkoPatternsTest {
         return Behaviors.setup(context -> {
             final Map<String, String> seen = new ConcurrentSkipListMap<>();
             for (final PekkoPattern pattern : ALL) {
-                final var unused = pattern.start()
+                final var _ = pattern.start()
                         .apply(context)
                         .toCompletableFuture()
                         .orTimeout(30, TimeUnit.SECONDS)

@@ -112,7 +112,8 @@ final class ThreadsTest {
     void shouldRunHandlersThatBlockSideBySide(final SimulatedCluster cluster) {
         cluster.start().startThreadOnEach("main", totemic -> totemic.map("done", String.class, Long.class));
         cluster.startThreadOnEach(
-                "worker", totemic -> totemic.queue("jobs", String.class).consume(2, job -> {
+                "worker",
+                totemic -> totemic.queue("jobs", String.class).consume(2, job -> {
                     Thread.sleep(10_000);
                     totemic.map("done", String.class, Long.class).asMap().merge(job.value(), 1L, Long::sum);
                 }));
@@ -179,16 +180,18 @@ final class ThreadsTest {
             for (final String name : List.of("a", "b", "c", "d")) {
                 cluster.startThread(1, name, totemic -> order.append(name));
             }
-            run(cluster, totemic -> numbers.computeIfAbsent(cluster.seed(), seed -> new HashSet<>())
-                    .add(List.of(
-                                    UUID.randomUUID(),
-                                    Math.random(),
-                                    STATIC_RANDOM.nextLong(),
-                                    new Random().nextInt(),
-                                    ThreadLocalRandom.current().nextInt(),
-                                    new SplittableRandom().nextLong(),
-                                    new Random(42).nextInt())
-                            .toString()));
+            run(
+                    cluster,
+                    totemic -> numbers.computeIfAbsent(cluster.seed(), seed -> new HashSet<>())
+                            .add(List.of(
+                                            UUID.randomUUID(),
+                                            Math.random(),
+                                            STATIC_RANDOM.nextLong(),
+                                            new Random().nextInt(),
+                                            ThreadLocalRandom.current().nextInt(),
+                                            new SplittableRandom().nextLong(),
+                                            new Random(42).nextInt())
+                                    .toString()));
             cluster.runFor(ofMillis(1));
             orders.computeIfAbsent(cluster.seed(), seed -> new HashSet<>()).add(order.toString());
         };

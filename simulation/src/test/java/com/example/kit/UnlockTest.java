@@ -101,7 +101,7 @@ final class UnlockTest {
         assertThat(isFreeOn(cluster, 1, lock -> {
                     lock.lock();
                     lock.unlock();
-                    final var unused = map.put("k", 1L);
+                    final var _ = map.put("k", 1L);
                     return lock.tryLock();
                 }))
                 .isTrue();

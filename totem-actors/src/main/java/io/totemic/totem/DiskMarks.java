@@ -55,8 +55,10 @@ public final class DiskMarks implements DiskReports {
     @Override
     public Runnable listen(final RingId ringId, final DiskReceipt.Round round, final Listener listener) {
         final Key key = new Key(ringId, round);
-        listeners.merge(key, List.of(listener), (others, one) -> Stream.concat(others.stream(), one.stream())
-                .toList());
+        listeners.merge(
+                key,
+                List.of(listener),
+                (others, one) -> Stream.concat(others.stream(), one.stream()).toList());
         return () -> listeners.computeIfPresent(key, (same, all) -> {
             final List<Listener> rest =
                     all.stream().filter(each -> !each.equals(listener)).toList();

@@ -16,6 +16,6 @@ public record Declaration(String id, Bytes value, String schedule) {
             throw new IllegalArgumentException(
                     "a declared job needs a schedule, and a value of at most " + VALUE_BYTES_MAX + " bytes");
         }
-        final var unused = new NewJob(id, value, 0, null, schedule);
+        final var _ = new NewJob(id, value, 0, null, schedule);
     }
 }

@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.Security;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -63,11 +62,6 @@ public final class TlsSocket {
             }
         } catch (final CertificateException wrong) {
             throw new SSLException(wrong);
-        } catch (final SSLException refused) {
-            if (Security.getProviders("KeyAgreement.ECDH") == null) {
-                throw new SSLException("this Java has no elliptic curves: add the module jdk.crypto.ec to it", refused);
-            }
-            throw refused;
         }
         return socket;
     }

@@ -47,8 +47,8 @@ final class ChunkAssembly {
         private void append(final byte[] content, final int from, final int count) {
             if (bytes != null) {
                 if (length + count > bytes.length) {
-                    bytes = Arrays.copyOf(
-                            bytes, (int) Math.min(totalBytes, Math.max(2L * bytes.length, length + (long) count)));
+                    bytes = Arrays.copyOf(bytes, (int)
+                            Math.min(totalBytes, Math.max(2L * bytes.length, length + (long) count)));
                 }
                 System.arraycopy(content, from, bytes, length, count);
             }

@@ -82,12 +82,11 @@ public record CpgMessage(int function, int number, byte[] content) {
 
     /** A LAG. */
     public static byte[] lag(final int number, final Lag lag) {
-        final int level =
-                switch (lag) {
-                    case NONE -> 0;
-                    case GROUP -> 1;
-                    case WHOLE_GROUP, RING -> 2;
-                };
+        final int level = switch (lag) {
+            case NONE -> 0;
+            case GROUP -> 1;
+            case WHOLE_GROUP, RING -> 2;
+        };
         return encode(LAG, number, new byte[] {(byte) level});
     }
 

@@ -119,7 +119,7 @@ class GroupDirectoryTest {
         assertThat(synchronise("1 2", "1/1 a", "2/1 a")).isEmpty();
     }
 
-    private record Step(int kind, int node, int number, int transitionalSet) {}
+    record Step(int kind, int node, int number, int transitionalSet) {}
 
     @Provide
     Arbitrary<List<Step>> steps() {

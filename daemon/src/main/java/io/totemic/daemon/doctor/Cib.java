@@ -61,8 +61,9 @@ record Cib(Element root) {
 
     /** Also those in the syntax of Pacemaker 1. */
     List<String> promotableClones() {
-        return idsOf(Stream.concat(all(root, "master"), all(root, "clone").filter(clone -> meta(clone, "promotable")
-                .anyMatch(Cib::isTrue))));
+        return idsOf(Stream.concat(
+                all(root, "master"),
+                all(root, "clone").filter(clone -> meta(clone, "promotable").anyMatch(Cib::isTrue))));
     }
 
     /**

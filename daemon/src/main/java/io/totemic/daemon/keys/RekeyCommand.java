@@ -114,19 +114,19 @@ public final class RekeyCommand implements Callable<Integer> {
     private int tell(final String answer) {
         final int end = answer.indexOf(' ');
         final String text = answer.substring(end + 1);
-        switch (answer.substring(0, end)) {
+        return switch (answer.substring(0, end)) {
             case "made" -> {
                 specification.commandLine().getOut().println(text);
-                return ExitStatus.OK;
+                yield ExitStatus.OK;
             }
             case "refused" -> {
                 specification.commandLine().getErr().println("refused: " + text);
-                return ExitStatus.FAILED;
+                yield ExitStatus.FAILED;
             }
             default -> {
                 specification.commandLine().getErr().println("try again: " + text);
-                return ExitStatus.FATAL;
+                yield ExitStatus.FATAL;
             }
-        }
+        };
     }
 }

@@ -41,7 +41,6 @@ final class ResidentCode {
             "java.logging",
             "java.management",
             "java.naming",
-            "jdk.crypto.ec",
             "jdk.management",
             "jdk.net",
             "jdk.unsupported");

@@ -49,7 +49,7 @@ final class RingFirst {
 
     /** Keeps watch until the system ends. */
     static void watch(final ActorSystem<?> system) {
-        final var unused = system.scheduler()
+        final var _ = system.scheduler()
                 .scheduleWithFixedDelay(Duration.ZERO, LOOKS_APART, new RingFirst()::look, system.executionContext());
     }
 

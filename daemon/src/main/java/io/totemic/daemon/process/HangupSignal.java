@@ -27,6 +27,7 @@ public final class HangupSignal {
     }
 
     /** The same for the signal of this name, such as TERM. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public static boolean watch(final String name, final Runnable onSignal) {
         try {
             // By reflection, because the compiler has a warning for each use of these classes that cannot be switched

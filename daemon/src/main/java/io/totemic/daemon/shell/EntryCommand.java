@@ -308,16 +308,12 @@ public abstract class EntryCommand implements Callable<Integer> {
             if (!isAccepted) {
                 throw new IllegalArgumentException("destroy needs --accept-data-loss");
             }
-            final CompletionStage<?> erased =
-                    switch (kind) {
-                        case "map" -> mapOf(client).destroy();
-                        case "queue" ->
-                            client.queue(super.name, PayloadCodec.BYTES).destroy();
-                        case "topic" ->
-                            client.topic(super.name, PayloadCodec.BYTES).destroy();
-                        default ->
-                            throw new IllegalArgumentException("--kind is " + kind + ", must be map, queue or topic");
-                    };
+            final CompletionStage<?> erased = switch (kind) {
+                case "map" -> mapOf(client).destroy();
+                case "queue" -> client.queue(super.name, PayloadCodec.BYTES).destroy();
+                case "topic" -> client.topic(super.name, PayloadCodec.BYTES).destroy();
+                default -> throw new IllegalArgumentException("--kind is " + kind + ", must be map, queue or topic");
+            };
             await(erased);
             return ExitStatus.OK;
         }

@@ -79,7 +79,7 @@ public final class LimitCommand extends EntryCommand {
         }
         if (wanted != null) {
             // The call refuses limits that this kind of state cannot have, which is a mistake in the options.
-            final var unused = new LimitCall.SetLimits(state, false, null, wanted);
+            final var _ = new LimitCall.SetLimits(state, false, null, wanted);
         }
         return super.prepare(builder);
     }

@@ -66,15 +66,14 @@ enum ValueForm {
     /** Throws {@link IllegalArgumentException} if the text is no value of this form. */
     byte[] payloadOf(final String text) throws IOException {
         try {
-            final byte[] payload =
-                    switch (this) {
-                        case STRING, BYTES -> PlainPayloads.ofPrimitive(text);
-                        case LONG -> PlainPayloads.ofPrimitive(Long.parseLong(text.strip()));
-                        case INTEGER -> PlainPayloads.ofPrimitive(Integer.parseInt(text.strip()));
-                        case BOOLEAN, NUMBER, OBJECT, LIST -> Values.ofJson(text, false);
-                        case UUID -> Values.ofJson("{\"$uuid\":" + quoted(text.strip()) + "}", true);
-                        case JSON_STRING -> Values.ofJson(quoted(text.strip()), false);
-                    };
+            final byte[] payload = switch (this) {
+                case STRING, BYTES -> PlainPayloads.ofPrimitive(text);
+                case LONG -> PlainPayloads.ofPrimitive(Long.parseLong(text.strip()));
+                case INTEGER -> PlainPayloads.ofPrimitive(Integer.parseInt(text.strip()));
+                case BOOLEAN, NUMBER, OBJECT, LIST -> Values.ofJson(text, false);
+                case UUID -> Values.ofJson("{\"$uuid\":" + quoted(text.strip()) + "}", true);
+                case JSON_STRING -> Values.ofJson(quoted(text.strip()), false);
+            };
             if (of(payload) == this) {
                 return this == BOOLEAN ? PlainPayloads.ofPrimitive(Boolean.valueOf(text.strip())) : payload;
             }

@@ -253,8 +253,9 @@ public final class DataCommand {
 
     private void describe(final Backup backup) {
         out().println("Backup of " + Instant.ofEpochMilli(backup.takenAtMs()));
-        backup.states().forEach(state -> out().println(
-                        "  " + state.label().group() + ": " + state.snapshotBytes() + " bytes"));
+        backup.states()
+                .forEach(
+                        state -> out().println("  " + state.label().group() + ": " + state.snapshotBytes() + " bytes"));
     }
 
     private int print(

@@ -214,6 +214,6 @@ final class Supervisor {
     }
 
     private void whenEnded(final Child child, final IntConsumer then) {
-        final var unused = child.status().thenAccept(exitValue -> news.add(() -> then.accept(exitValue)));
+        final var _ = child.status().thenAccept(exitValue -> news.add(() -> then.accept(exitValue)));
     }
 }

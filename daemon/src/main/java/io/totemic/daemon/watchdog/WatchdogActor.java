@@ -189,14 +189,13 @@ final class WatchdogActor extends AbstractBehavior<WatchdogActor.Command> {
     }
 
     private void recover(final ResourceWatch.Failed failure) {
-        final String consequence =
-                switch (failure.recovery()) {
-                    case NONE -> "Its recovery asks for no action of the daemon";
-                    case WATCHDOG ->
-                        isArmed ? "The watchdog is no longer fed, and will reset this host" : "No watchdog is armed";
-                    case REBOOT -> schedule(HostPower.RESTART, "This host is restarted now");
-                    case SHUTDOWN -> schedule(HostPower.OFF, "This host is switched off now");
-                };
+        final String consequence = switch (failure.recovery()) {
+            case NONE -> "Its recovery asks for no action of the daemon";
+            case WATCHDOG ->
+                isArmed ? "The watchdog is no longer fed, and will reset this host" : "No watchdog is armed";
+            case REBOOT -> schedule(HostPower.RESTART, "This host is restarted now");
+            case SHUTDOWN -> schedule(HostPower.OFF, "This host is switched off now");
+        };
         WD.error("Resource {} has failed: {}. {}", failure.name(), failure.reason(), consequence);
     }
 

@@ -73,8 +73,9 @@ record Contents(EmbeddedNode node, Notes notes) {
             assertFence();
         }
         notes.halvesSince(6).forEach(this::assertSweptFence);
-        notes.last("sum").ifPresent(sum -> assertThat(valuesOf(node.map("counts", String.class, Long.class)))
-                .isEqualTo(Map.of("sum", Long.valueOf(sum))));
+        notes.last("sum")
+                .ifPresent(sum -> assertThat(valuesOf(node.map("counts", String.class, Long.class)))
+                        .isEqualTo(Map.of("sum", Long.valueOf(sum))));
     }
 
     private static Team teamOf(final String half) {

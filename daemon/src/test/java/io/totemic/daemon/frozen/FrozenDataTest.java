@@ -86,9 +86,11 @@ final class FrozenDataTest {
                         return null;
                     });
                     final String name = file + " of " + data;
-                    return DynamicTest.dynamicTest(name, () -> assertThatCode(() -> result.get(180, TimeUnit.SECONDS))
-                            .as(name)
-                            .doesNotThrowAnyException());
+                    return DynamicTest.dynamicTest(
+                            name,
+                            () -> assertThatCode(() -> result.get(180, TimeUnit.SECONDS))
+                                    .as(name)
+                                    .doesNotThrowAnyException());
                 })
                 .toList();
     }

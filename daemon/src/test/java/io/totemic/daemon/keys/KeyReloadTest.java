@@ -62,7 +62,7 @@ class KeyReloadTest {
 
         @Override
         public CompletionStage<KeyChange> retire(final int keyId) {
-            live.remove((Integer) keyId);
+            live.remove(/* element */ (Integer) keyId);
             retired = keyId;
             return made();
         }

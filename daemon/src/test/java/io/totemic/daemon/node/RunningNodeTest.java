@@ -54,8 +54,9 @@ class RunningNodeTest {
         final ClusterConfig config = LoneNode.config(directory, LoneNode.freeUdpPort());
         try (ServerSocket taken = new ServerSocket(0, 1, LOOPBACK)) {
             assertThatThrownBy(() -> start(config, taken.getLocalPort(), links -> fail("links were opened")))
-                    .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.exitStatus())
-                            .isEqualTo(ExitStatus.FATAL))
+                    .isInstanceOfSatisfying(
+                            StartFailure.class,
+                            failure -> assertThat(failure.exitStatus()).isEqualTo(ExitStatus.FATAL))
                     .hasMessageEndingWith("the port is already in use");
         }
     }
@@ -71,8 +72,9 @@ class RunningNodeTest {
                         bind(taken, port);
                         return links;
                     }))
-                    .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.exitStatus())
-                            .isEqualTo(ExitStatus.FATAL))
+                    .isInstanceOfSatisfying(
+                            StartFailure.class,
+                            failure -> assertThat(failure.exitStatus()).isEqualTo(ExitStatus.FATAL))
                     .hasMessageEndingWith("the port is already in use");
         }
         try (DatagramSocket port = new DatagramSocket(udpPort, LOOPBACK)) {
@@ -114,8 +116,9 @@ class RunningNodeTest {
         isFull.set(true);
 
         assertThatThrownBy(node::awaitEnd)
-                .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.exitStatus())
-                        .isEqualTo(ExitStatus.FATAL))
+                .isInstanceOfSatisfying(
+                        StartFailure.class,
+                        failure -> assertThat(failure.exitStatus()).isEqualTo(ExitStatus.FATAL))
                 .hasMessageContaining("planted");
         assertThat(sentOnFull).as("steps after the error").hasValue(1);
         try (DatagramSocket port = new DatagramSocket(udpPort, LOOPBACK)) {
@@ -140,8 +143,9 @@ class RunningNodeTest {
         });
 
         assertThatThrownBy(node::awaitEnd)
-                .isInstanceOfSatisfying(StartFailure.class, failure -> assertThat(failure.exitStatus())
-                        .isEqualTo(ExitStatus.FATAL));
+                .isInstanceOfSatisfying(
+                        StartFailure.class,
+                        failure -> assertThat(failure.exitStatus()).isEqualTo(ExitStatus.FATAL));
         assertThat(node.totemic().whenTerminated().toCompletableFuture()).isNotDone();
         hung.complete(Done.getInstance());
         node.stop();

@@ -49,17 +49,19 @@ public final class OrderBookNode {
         final var tape = GroupStreams.source(node, OrderBook.TAPE, Trade.class);
         if (arguments.length > 1) {
             final int ordersPerSecond = Integer.parseInt(arguments[1]);
-            tape.toMat(Sink.ignore(), Keep.left()).run(system).thenAccept(group -> Source.tick(
-                            Duration.ZERO, Duration.ofSeconds(1).dividedBy(ordersPerSecond), "order")
-                    .statefulMap(
-                            Random::new,
-                            (random, tick) -> Pair.create(random, random("trader " + arguments[0], random)),
-                            random -> Optional.empty())
-                    .via(OrderBook.flow(book, system.scheduler()))
-                    .mapConcat(answer -> answer instanceof Done<OrderBook.Filled> done
-                            ? done.result().trades()
-                            : List.<Trade>of())
-                    .runWith(GroupStreams.sink(group, SendOptions.AGREED), system));
+            tape.toMat(Sink.ignore(), Keep.left())
+                    .run(system)
+                    .thenAccept(group -> Source.tick(
+                                    Duration.ZERO, Duration.ofSeconds(1).dividedBy(ordersPerSecond), "order")
+                            .statefulMap(
+                                    Random::new,
+                                    (random, tick) -> Pair.create(random, random("trader " + arguments[0], random)),
+                                    random -> Optional.empty())
+                            .via(OrderBook.flow(book, system.scheduler()))
+                            .mapConcat(answer -> answer instanceof Done<OrderBook.Filled> done
+                                    ? done.result().trades()
+                                    : List.<Trade>of())
+                            .runWith(GroupStreams.sink(group, SendOptions.AGREED), system));
         } else {
             tape.runForeach(
                     event -> {

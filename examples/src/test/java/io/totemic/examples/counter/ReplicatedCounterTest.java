@@ -108,9 +108,10 @@ final class ReplicatedCounterTest {
 
         final Answer answer = get(cluster, counters, 1);
         assertThat(answer).isInstanceOf(Value.class);
-        cluster.up().forEach(node -> assertThat(get(cluster, counters, node.value()))
-                .as("answer of node " + node)
-                .isEqualTo(answer));
+        cluster.up()
+                .forEach(node -> assertThat(get(cluster, counters, node.value()))
+                        .as("answer of node " + node)
+                        .isEqualTo(answer));
         assertThat(ledger.mistakesOf(((Value) answer).value())).isEmpty();
     }
 

@@ -51,8 +51,9 @@ final class IdempotentRequestsTest {
         payments.failPower();
 
         assertThat(paid).doesNotHaveDuplicates().hasSizeGreaterThan(Math.max(20, paidBefore));
-        assertThat(receipts).hasSizeGreaterThan(paid.size()).allMatch(receipt -> receipt.getValue()
-                .equals("receipt " + paid.indexOf(receipt.getKey())));
+        assertThat(receipts)
+                .hasSizeGreaterThan(paid.size())
+                .allMatch(receipt -> receipt.getValue().equals("receipt " + paid.indexOf(receipt.getKey())));
     }
 
     @SimulatedTest(nodes = 3, seeds = 1, systemPerNode = true)

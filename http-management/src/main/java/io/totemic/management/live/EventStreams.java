@@ -68,8 +68,9 @@ public final class EventStreams {
 
     /** A stream of the latest event, which leaves out those that were replaced before the listener could take them. */
     public Source<ByteString, NotUsed> ofLatest(final Supplier<CompletionStage<Latest>> latest) {
-        return stream(beats.mapAsync(1, tick -> latest.get())
-                .statefulMapConcat((Creator<Function<Latest, Iterable<ByteString>>>) () -> {
+        return stream(beats.mapAsync(1, tick -> latest.get()).statefulMapConcat((Creator<
+                        Function<Latest, Iterable<ByteString>>>)
+                () -> {
                     final long[] last = {-1};
                     return value -> {
                         final boolean isNew = value.number() != last[0];

@@ -105,7 +105,7 @@ public final class ParserRoom implements AutoCloseable {
         isAnswering = false;
         chunks = null;
         chunk.release(chunk.heldBytes());
-        final boolean unused = hold(lastBytes);
+        final var _ = hold(lastBytes);
     }
 
     @Override

@@ -101,7 +101,8 @@ final class PekkoConnections {
                         .addAttribute(ConnectionRoom.KEY, room))
                 .via(responses(duplex, held));
         Source.<ByteString, ByteString>unfoldAsync(
-                        first, next -> (next.isEmpty() ? read(duplex, held) : CompletableFuture.completedFuture(next))
+                        first,
+                        next -> (next.isEmpty() ? read(duplex, held) : CompletableFuture.completedFuture(next))
                                 .thenApply(bytes -> bytes.isEmpty()
                                         ? Optional.empty()
                                         : Optional.of(Pair.create(ByteString.emptyByteString(), bytes))))

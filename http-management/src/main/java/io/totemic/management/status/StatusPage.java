@@ -95,10 +95,13 @@ public final class StatusPage {
             return;
         }
         final Map<String, List<String>> nodesByVersion = new TreeMap<>();
-        view.nodes().stream().filter(StatusView.Node::isUp).forEach(node -> nodesByVersion
-                .computeIfAbsent(
-                        node.version() == null ? "unknown" : Shown.text(node.version()), any -> new ArrayList<>())
-                .add(String.valueOf(node.nodeId())));
+        view.nodes().stream()
+                .filter(StatusView.Node::isUp)
+                .forEach(node -> nodesByVersion
+                        .computeIfAbsent(
+                                node.version() == null ? "unknown" : Shown.text(node.version()),
+                                any -> new ArrayList<>())
+                        .add(String.valueOf(node.nodeId())));
         nodesByVersion.forEach((version, nodes) -> text.indented(
                 "version " + version + (nodes.size() == 1 ? " on node " : " on nodes ") + String.join(" ", nodes)));
     }
@@ -113,12 +116,11 @@ public final class StatusPage {
     private void quorum() {
         text.title("Quorum");
         final StatusView.Quorum quorum = view.quorum();
-        final String state =
-                switch (quorum.state()) {
-                    case "pending" -> "undecided, because a ring is being formed; before that: ";
-                    case "quorate" -> "yes" + sinceText() + ": ";
-                    default -> "no" + sinceText() + ": ";
-                };
+        final String state = switch (quorum.state()) {
+            case "pending" -> "undecided, because a ring is being formed; before that: ";
+            case "quorate" -> "yes" + sinceText() + ": ";
+            default -> "no" + sinceText() + ": ";
+        };
         text.indented(state + quorum.explanation());
         if (quorum.mayFail() == null) {
             return;

@@ -76,8 +76,9 @@ final class DeployedMetricsTest {
             final Matcher row = Pattern.compile("(?m)^\\| (" + name + ") \\|.*?\\|(.*?)\\|.*$")
                     .matcher(page);
             assertThat(row.find()).as("a row for %s", name).isTrue();
-            metric.getDataPoints().forEach(point -> assertThat(point.getLabels().stream())
-                    .allMatch(label -> row.group(2).contains(label.getName())));
+            metric.getDataPoints()
+                    .forEach(point -> assertThat(point.getLabels().stream())
+                            .allMatch(label -> row.group(2).contains(label.getName())));
             page = row.replaceFirst(
                     "| $1 | " + type + " |$2| " + metric.getMetadata().getHelp() + " |");
         }

@@ -59,9 +59,12 @@ final class CfgTool implements Tool {
     }
 
     private CompletionStage<List<ClusterLink>> links() {
-        return surroundings.node().view().thenApply(view -> surroundings
-                .configuration()
-                .links(transport, view.membership().members()));
+        return surroundings
+                .node()
+                .view()
+                .thenApply(view -> surroundings
+                        .configuration()
+                        .links(transport, view.membership().members()));
     }
 
     /** Carries out an action. */

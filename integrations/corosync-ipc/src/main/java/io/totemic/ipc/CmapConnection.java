@@ -155,12 +155,11 @@ final class CmapConnection extends ClientConnection {
     }
 
     private void onSelect(final int number) {
-        final Cmap.Name wanted =
-                switch (number) {
-                    case 0 -> Cmap.Name.CONFIGURATION;
-                    case 1 -> Cmap.Name.STATISTICS;
-                    default -> null;
-                };
+        final Cmap.Name wanted = switch (number) {
+            case 0 -> Cmap.Name.CONFIGURATION;
+            case 1 -> Cmap.Name.STATISTICS;
+            default -> null;
+        };
         if (wanted == null) {
             done(ClientError.NOT_EXIST);
         } else if (!iterators.isEmpty() || !instances.isEmpty()) {

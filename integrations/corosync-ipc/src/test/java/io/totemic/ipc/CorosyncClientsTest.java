@@ -446,6 +446,7 @@ class CorosyncClientsTest {
 
     /** An access to memory that a client has truncated would crash the JVM. */
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats that test in another situation
     void shouldSurviveClientsThatTruncateTheirRings() throws Exception {
         for (int i = 0; i < 6; i++) {
             try (LocalClient client = connect("cmap")) {

@@ -129,6 +129,7 @@ public final class TotemicLease extends Lease {
                 .thenCompose(waited -> confirm(granted, untilNs));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private void onAttempt(final Attempt attempt, final CompletableFuture<Boolean> result) {
         synchronized (this) {
             if (acquiring != result) {

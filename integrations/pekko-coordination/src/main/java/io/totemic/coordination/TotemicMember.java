@@ -31,7 +31,7 @@ public final class TotemicMember extends AbstractExtensionId<TotemicMember> impl
 
     @Override
     public TotemicMember createExtension(final ExtendedActorSystem system) {
-        final var unused = PekkoNode.get(Adapter.toTyped(system));
+        final var _ = PekkoNode.get(Adapter.toTyped(system));
         return this;
     }
 }

@@ -129,8 +129,9 @@ final class LifeCycleTest {
     void shouldLetASlowSingletonFinishBeforeItsSuccessorStarts() throws SocketException {
         try (PekkoCluster cluster = new PekkoCluster(with(""), directory)) {
             cluster.start();
-            cluster.running().forEach(each -> ClusterSingleton.get(Adapter.toTyped(each.system()))
-                    .init(SingletonActor.of(exporter(), "exporter").withStopMessage("stop")));
+            cluster.running()
+                    .forEach(each -> ClusterSingleton.get(Adapter.toTyped(each.system()))
+                            .init(SingletonActor.of(exporter(), "exporter").withStopMessage("stop")));
             cluster.await("the singleton starts", () -> starts.get() == 1);
 
             cluster.stop(1);
@@ -159,8 +160,9 @@ final class LifeCycleTest {
         });
         try (PekkoCluster cluster = new PekkoCluster(config, directory)) {
             cluster.start();
-            cluster.running().forEach(each -> ClusterSingleton.get(Adapter.toTyped(each.system()))
-                    .init(SingletonActor.of(busy, "exporter").withProps(DispatcherSelector.blocking())));
+            cluster.running()
+                    .forEach(each -> ClusterSingleton.get(Adapter.toTyped(each.system()))
+                            .init(SingletonActor.of(busy, "exporter").withProps(DispatcherSelector.blocking())));
             cluster.await("the singleton starts", () -> starts.get() == 1);
 
             cluster.stop(1);

@@ -169,9 +169,11 @@ final class PekkoCluster implements AutoCloseable {
     /** Until each singleton and each entity has received a new message from each of these nodes that still runs. */
     void awaitService(final List<PekkoSystem> senders) {
         calls++;
-        await("all singletons and entities are reached", () -> senders.stream()
-                .allMatch(each -> each.hasEnded()
-                        || instances.receiversOf(messageOf(each)).equals(each.recipients())));
+        await(
+                "all singletons and entities are reached",
+                () -> senders.stream()
+                        .allMatch(each -> each.hasEnded()
+                                || instances.receiversOf(messageOf(each)).equals(each.recipients())));
     }
 
     void runFor(final Duration time) {

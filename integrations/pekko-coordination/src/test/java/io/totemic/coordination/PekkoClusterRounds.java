@@ -133,12 +133,11 @@ final class PekkoClusterRounds {
             final List<Integer> singleton = cluster.instances().nodesOf(PekkoSystem.SINGLETON);
             all.sort(Comparator.comparing(each -> !singleton.contains(each.number())));
         }
-        final int count =
-                switch (fault) {
-                    case STARVED_NODE, SHUTDOWN -> 1;
-                    case FLAPPING_LINK -> 2;
-                    case PARTITION, HEALING_PARTITION, FLAPPING_NODES -> 1 + random.nextInt(2);
-                };
+        final int count = switch (fault) {
+            case STARVED_NODE, SHUTDOWN -> 1;
+            case FLAPPING_LINK -> 2;
+            case PARTITION, HEALING_PARTITION, FLAPPING_NODES -> 1 + random.nextInt(2);
+        };
         return all.subList(0, count);
     }
 

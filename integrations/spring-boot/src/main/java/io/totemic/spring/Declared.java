@@ -90,7 +90,7 @@ final class Declared {
         }
         reviewsBetweenOpenings = hasRunForLong ? 2 : Math.min(REVIEWS_BETWEEN_OPENINGS_MAX, 2 * reviewsBetweenOpenings);
         reviewsSinceOpening = 0;
-        final var unused = end();
+        final var _ = end();
         try {
             running = opener.get();
         } catch (final RuntimeException refused) {

@@ -57,7 +57,7 @@ record DeclaredSchedules(
                 new IllegalStateException("@RepeatedJob on a client needs spring.application.name, totemic.prefix or "
                         + QUEUE_PROPERTY + ", which tells its jobs from those of other applications"));
         // A node that does not keep states needs the queue even if it runs none of its jobs.
-        final var unused = backend.coordinator().queue(queueName, String.class);
+        final var _ = backend.coordinator().queue(queueName, String.class);
         final ConsumerRules rules =
                 new ConsumerRules("totemic.repeated-jobs", properties.repeatedJobs(), properties.jobs());
         final int slots = rules.slots(Math.max(1, schedules.size()));
@@ -104,7 +104,7 @@ record DeclaredSchedules(
             final Schedule schedule = cron.isEmpty()
                     ? Schedule.every(DurationStyle.detectAndParse(every))
                     : Schedule.cron(cron, ZoneId.of(zone.isEmpty() ? "UTC" : zone));
-            final var unused = new Declaration(id, Bytes.of(new byte[0]), schedule.toString());
+            final var _ = new Declaration(id, Bytes.of(new byte[0]), schedule.toString());
             return schedule;
         } catch (final IllegalArgumentException | DateTimeException wrong) {
             throw job.wrong(wrong.getMessage(), wrong);

@@ -93,7 +93,7 @@ final class ListenerLifecycle implements SmartLifecycle, SmartInitializingSingle
             ends.add(activities.stop(Activities.Kind.CONSUMER));
         }
         all.forEach(declared -> ends.add(declared.stop()));
-        final var unused = CompletableFuture.allOf(
+        final var _ = CompletableFuture.allOf(
                         ends.stream().map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new))
                 .whenComplete((done, failure) -> onStopped.run());
     }

@@ -136,9 +136,11 @@ final class PropertyNames {
                 .forEach(known::add);
         final String letters = Spelling.lettersOf(name).replaceFirst("^totemic", "");
         // The environment has dots where the name has dashes.
-        final Optional<String> meant = Spelling.nearest(name, known).or(() -> known.stream()
-                .filter(each -> letters.length() > 4 && Spelling.lettersOf(each).endsWith(letters))
-                .findFirst());
+        final Optional<String> meant = Spelling.nearest(name, known)
+                .or(() -> known.stream()
+                        .filter(each ->
+                                letters.length() > 4 && Spelling.lettersOf(each).endsWith(letters))
+                        .findFirst());
         return name + " is not a property of Totemic"
                 + meant.map(each -> ". Did you mean " + each + "?").orElse("");
     }

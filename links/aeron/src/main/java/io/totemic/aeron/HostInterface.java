@@ -27,6 +27,7 @@ record HostInterface(String name, int index, int mtuBytes) {
      * The interfaces that have an address; there can be several for a link-local one. That an address can be bound does
      * not show this: with {@code ip_nonlocal_bind}, any can.
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     static List<HostInterface> having(final InetAddress address) {
         if (address.isLoopbackAddress()) {
             return List.of(LOOPBACK);

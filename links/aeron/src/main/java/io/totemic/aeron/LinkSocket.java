@@ -211,6 +211,7 @@ final class LinkSocket implements AutoCloseable {
     }
 
     /** Receives one datagram, or several that were joined. Returns the source, or null if there is none. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     InetSocketAddress receive(final ByteBuffer buffer) {
         InetSocketAddress source = null;
         buffer.clear();

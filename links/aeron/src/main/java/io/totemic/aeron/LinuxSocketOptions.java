@@ -13,7 +13,7 @@ import java.nio.channels.DatagramChannel;
 /**
  * Linux options of UDP sockets for which Java has no constants; see socket(7), ip(7), ipv6(7) and udp(7).
  *
- * <p>The JDK has an internal method for numeric options, the same in 17 and 25. It is called by reflection, which needs
+ * <p>The JDK has an internal method for numeric options. It is called by reflection, which needs
  * {@code --add-opens java.base/sun.nio.ch=ALL-UNNAMED}. Each method returns whether the option was set; it is not
  * without that flag, on another system, or if the kernel refuses.
  */

@@ -101,7 +101,7 @@ final class LogFile {
     void delete() {
         buffers.close();
         // What is left goes with the directory.
-        final boolean unused = path.toFile().delete();
+        final var _ = path.toFile().delete();
     }
 
     private final class Lent implements RawLog {

@@ -90,13 +90,14 @@ final class Commit extends MembershipState {
 
     @Override
     void onDeadline(final MembershipDeadline deadline, final long nowNs, final Effects<MembershipEffect> out) {
-        if (deadline == MembershipDeadline.COMMIT_TOKEN_LOSS) {
-            RareBranch.COMMIT_TOKEN_LOST.reach();
-            fsm.enterGather(GatherReason.TOKEN_LOST_IN_COMMIT, nowNs, out);
-        } else if (deadline == MembershipDeadline.COMMIT_TOKEN_RETRANSMIT) {
-            fsm.sendCommitToken(token, nowNs, out);
-        } else if (deadline == MembershipDeadline.JOIN) {
-            fsm.repeatJoin(nowNs, out);
+        switch (deadline) {
+            case MembershipDeadline.COMMIT_TOKEN_LOSS -> {
+                RareBranch.COMMIT_TOKEN_LOST.reach();
+                fsm.enterGather(GatherReason.TOKEN_LOST_IN_COMMIT, nowNs, out);
+            }
+            case MembershipDeadline.COMMIT_TOKEN_RETRANSMIT -> fsm.sendCommitToken(token, nowNs, out);
+            case MembershipDeadline.JOIN -> fsm.repeatJoin(nowNs, out);
+            default -> {}
         }
     }
 }

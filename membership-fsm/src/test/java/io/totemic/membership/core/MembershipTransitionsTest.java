@@ -82,7 +82,7 @@ class MembershipTransitionsTest {
             RETRANSMIT_DEADLINE       -    -       -    -      -       -       -       T    T       T    T
             """;
 
-    private enum Situation {
+    enum Situation {
         OPERATIONAL_REPRESENTATIVE(StateName.OPERATIONAL, 1, driver -> driver.inOperational(MEMBERS)),
         OPERATIONAL_MEMBER(StateName.OPERATIONAL, 2, driver -> driver.inOperational(MEMBERS)),
         GATHER_REPRESENTATIVE(StateName.GATHER, 1, driver -> driver.inGather(MEMBERS)),
@@ -121,7 +121,7 @@ class MembershipTransitionsTest {
         }
     }
 
-    private enum Input {
+    enum Input {
         JOIN_EQUAL(driver -> driver.join(3, MEMBERS, none())),
         JOIN_COVERED(driver -> driver.join(3, nodes(3), none())),
         JOIN_NEW(driver -> driver.join(3, WITH_4, none())),

@@ -81,6 +81,7 @@ public final class Credits<T> {
     }
 
     /** Those in the line whose turn it is. Each must {@link #take} or {@link #withdraw}. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     public List<T> grant(final long windowBytes) {
         if (line.isEmpty()) {
             return List.of();

@@ -55,13 +55,12 @@ public final class FrameSanity {
      * it is a data frame or a piece of one, which any member may retransmit.
      */
     public static boolean maySend(final int transmitter, final DirectBuffer buffer, final int offset) {
-        final int senderOffset =
-                switch (buffer.getByte(offset + FrameLayout.TYPE_OFFSET)) {
-                    case FrameLayout.TYPE_MCAST, FrameLayout.TYPE_PIECE -> -1;
-                    case FrameLayout.TYPE_JOIN -> FrameLayout.JOIN_SYSTEM_FROM_OFFSET;
-                    case FrameLayout.TYPE_MERGE_DETECT -> FrameLayout.MERGE_DETECT_SYSTEM_FROM_OFFSET;
-                    default -> FrameLayout.NODE_ID_OFFSET;
-                };
+        final int senderOffset = switch (buffer.getByte(offset + FrameLayout.TYPE_OFFSET)) {
+            case FrameLayout.TYPE_MCAST, FrameLayout.TYPE_PIECE -> -1;
+            case FrameLayout.TYPE_JOIN -> FrameLayout.JOIN_SYSTEM_FROM_OFFSET;
+            case FrameLayout.TYPE_MERGE_DETECT -> FrameLayout.MERGE_DETECT_SYSTEM_FROM_OFFSET;
+            default -> FrameLayout.NODE_ID_OFFSET;
+        };
         return senderOffset < 0
                 || buffer.getInt(offset + senderOffset, FrameLayout.orderOf(buffer, offset)) == transmitter;
     }

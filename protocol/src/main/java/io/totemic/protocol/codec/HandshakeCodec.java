@@ -60,12 +60,11 @@ public final class HandshakeCodec {
         if (buffer.getByte(offset + VERSION_OFFSET) != VERSION) {
             return FrameFault.VERSION;
         }
-        final int expectedLength =
-                switch (buffer.getByte(offset + TYPE_OFFSET)) {
-                    case TYPE_CHALLENGE -> CHALLENGE_LENGTH;
-                    case TYPE_ANSWER -> ANSWER_LENGTH;
-                    default -> -1;
-                };
+        final int expectedLength = switch (buffer.getByte(offset + TYPE_OFFSET)) {
+            case TYPE_CHALLENGE -> CHALLENGE_LENGTH;
+            case TYPE_ANSWER -> ANSWER_LENGTH;
+            default -> -1;
+        };
         if (expectedLength < 0) {
             return FrameFault.TYPE;
         }

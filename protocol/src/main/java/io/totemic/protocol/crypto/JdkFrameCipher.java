@@ -6,7 +6,6 @@ package io.totemic.protocol.crypto;
 
 import java.security.GeneralSecurityException;
 import java.security.spec.AlgorithmParameterSpec;
-import java.util.Arrays;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -18,7 +17,6 @@ final class JdkFrameCipher implements FrameCipher {
 
     private final boolean isGcm;
     private final Cipher cipher;
-    private final byte[] usedLast = new byte[NONCE_LENGTH];
     private SecretKeySpec key;
 
     JdkFrameCipher(final CipherSuite suite) {
@@ -44,7 +42,6 @@ final class JdkFrameCipher implements FrameCipher {
             cipher.init(Cipher.ENCRYPT_MODE, key, parameters(nonce));
             cipher.updateAAD(bytes, offset, dataLength);
             cipher.doFinal(bytes, textAt, textLength, bytes, textAt);
-            System.arraycopy(nonce, 0, usedLast, 0, NONCE_LENGTH);
         } catch (final GeneralSecurityException broken) {
             throw new IllegalStateException("a frame cannot be sealed", broken);
         }
@@ -59,9 +56,6 @@ final class JdkFrameCipher implements FrameCipher {
             final int textLength,
             final byte[] text) {
         try {
-            if (!isGcm) {
-                forget(nonce);
-            }
             cipher.init(Cipher.DECRYPT_MODE, key, parameters(nonce));
             cipher.updateAAD(bytes, offset, dataLength);
             cipher.doFinal(bytes, offset + dataLength, textLength + TAG_LENGTH, text, 0);
@@ -71,18 +65,6 @@ final class JdkFrameCipher implements FrameCipher {
         } catch (final GeneralSecurityException broken) {
             throw new IllegalStateException("a frame cannot be opened", broken);
         }
-    }
-
-    /**
-     * With ChaCha20 the JDK rejects the nonce of the previous operation even for decryption. A replayed frame must not
-     * cause a failure, so this method initialises the cipher with another nonce in between.
-     */
-    private void forget(final byte[] nonce) throws GeneralSecurityException {
-        if (Arrays.equals(nonce, usedLast)) {
-            usedLast[0]++;
-            cipher.init(Cipher.DECRYPT_MODE, key, parameters(usedLast));
-        }
-        System.arraycopy(nonce, 0, usedLast, 0, NONCE_LENGTH);
     }
 
     private AlgorithmParameterSpec parameters(final byte[] nonce) {

@@ -264,14 +264,15 @@ final class TotemMessages {
         final Arbitrary<MemberEntry> entries = Combinators.combine(
                         ringIds(), Arbitraries.integers(), Arbitraries.integers(), Arbitraries.of(true, false))
                 .as(MemberEntry::new);
-        return nodeSets(1).flatMap(members -> Combinators.combine(
-                        nodes(),
-                        Arbitraries.integers(),
-                        ringIds(),
-                        Arbitraries.integers().between(0, members.size()),
-                        entries.injectNull(0.3).list().ofSize(members.size()),
-                        levels())
-                .as((sender, tokenSeq, ringId, index, list, level) ->
-                        new CommitToken(sender, tokenSeq, ringId, index, members, list, level)));
+        return nodeSets(1)
+                .flatMap(members -> Combinators.combine(
+                                nodes(),
+                                Arbitraries.integers(),
+                                ringIds(),
+                                Arbitraries.integers().between(0, members.size()),
+                                entries.injectNull(0.3).list().ofSize(members.size()),
+                                levels())
+                        .as((sender, tokenSeq, ringId, index, list, level) ->
+                                new CommitToken(sender, tokenSeq, ringId, index, members, list, level)));
     }
 }

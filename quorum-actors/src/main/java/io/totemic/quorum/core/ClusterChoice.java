@@ -229,9 +229,10 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
     private static Party largest(final List<Party> parties) {
         return Collections.max(
                 parties,
-                Comparator.comparingInt((Party party) -> party.members.size()).thenComparing(party -> party.latest()
-                        .agreed()
-                        .equals(party.members.get(0).file())));
+                Comparator.comparingInt((Party party) -> party.members.size())
+                        .thenComparing(party -> party.latest()
+                                .agreed()
+                                .equals(party.members.get(0).file())));
     }
 
     private static Optional<Party> only(final List<Party> parties, final Predicate<Party> which) {

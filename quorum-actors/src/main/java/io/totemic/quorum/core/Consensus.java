@@ -180,9 +180,12 @@ final class Consensus {
     PartitionForecast whatIf(final NodeSet part, final VoteQuorumSettings settings) {
         final PartitionForecast alone = forecast(part, settings, 0);
         return new PartitionForecast(
-                part, alone.atOnce(), alone.afterWindow(), settings.device().map(device -> forecast(
-                                part, settings, NodeFlags.DEVICE_CAST_VOTE)
-                        .atOnce()));
+                part,
+                alone.atOnce(),
+                alone.afterWindow(),
+                settings.device()
+                        .map(device -> forecast(part, settings, NodeFlags.DEVICE_CAST_VOTE)
+                                .atOnce()));
     }
 
     private PartitionForecast forecast(final NodeSet part, final VoteQuorumSettings settings, final int vote) {

@@ -169,11 +169,12 @@ final class QuorumCodec {
         put(bytes, state.members().asList());
         put(bytes, state.previousMembers().asList());
         bytes.putInt(state.nodes().size());
-        state.nodes().forEach((node, entry) -> bytes.putInt(node.value())
-                .putInt(entry.state().number())
-                .putInt(entry.votes())
-                .putInt(entry.expectedVotes())
-                .putInt(entry.flags()));
+        state.nodes()
+                .forEach((node, entry) -> bytes.putInt(node.value())
+                        .putInt(entry.state().number())
+                        .putInt(entry.votes())
+                        .putInt(entry.expectedVotes())
+                        .putInt(entry.flags()));
         return whole;
     }
 
@@ -233,21 +234,20 @@ final class QuorumCodec {
         }
         bytes.position(HEADER_BYTES);
         try {
-            final QuorumMessage message =
-                    switch (bytes.getInt(0)) {
-                        case NODE_INFO -> nodeInfo(sender, bytes);
-                        case RECONFIGURE -> reconfigure(bytes);
-                        case WINDOW_EXPIRED -> windowExpired(bytes);
-                        case TALLY_STATE -> tallyState(sender, bytes);
-                        case ROSTER_RECORD -> RosterCodec.getRecord(bytes, rosters);
-                        case ROSTER_WANTED -> rosterWanted(rosters.get(bytes));
-                        case CLAIM -> RosterCodec.getClaim(bytes);
-                        case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
-                        case DEVICE_REPORT -> deviceReport(bytes);
-                        case PLEDGES_OVERDUE -> new QuorumMessage.PledgesOverdue(bytes.getLong(), bytes.getLong());
-                        case ROSTER_PLEDGED -> new QuorumMessage.RosterPledged(bytes.getLong(), bytes.getLong());
-                        default -> null;
-                    };
+            final QuorumMessage message = switch (bytes.getInt(0)) {
+                case NODE_INFO -> nodeInfo(sender, bytes);
+                case RECONFIGURE -> reconfigure(bytes);
+                case WINDOW_EXPIRED -> windowExpired(bytes);
+                case TALLY_STATE -> tallyState(sender, bytes);
+                case ROSTER_RECORD -> RosterCodec.getRecord(bytes, rosters);
+                case ROSTER_WANTED -> rosterWanted(rosters.get(bytes));
+                case CLAIM -> RosterCodec.getClaim(bytes);
+                case IDENTITY_STORED -> new QuorumMessage.IdentityStored(bytes.getLong());
+                case DEVICE_REPORT -> deviceReport(bytes);
+                case PLEDGES_OVERDUE -> new QuorumMessage.PledgesOverdue(bytes.getLong(), bytes.getLong());
+                case ROSTER_PLEDGED -> new QuorumMessage.RosterPledged(bytes.getLong(), bytes.getLong());
+                default -> null;
+            };
             return bytes.hasRemaining() ? null : message;
         } catch (final BufferUnderflowException e) {
             return null;
@@ -277,12 +277,11 @@ final class QuorumCodec {
         if (parameter == null) {
             return null;
         }
-        final boolean isSound =
-                switch (parameter) {
-                    case EXPECTED_VOTES -> areExpectedVotes(value);
-                    case NODE_VOTES -> node != null && areVotes(value);
-                    case CANCEL_WAIT_FOR_ALL -> true;
-                };
+        final boolean isSound = switch (parameter) {
+            case EXPECTED_VOTES -> areExpectedVotes(value);
+            case NODE_VOTES -> node != null && areVotes(value);
+            case CANCEL_WAIT_FOR_ALL -> true;
+        };
         return isSound ? new QuorumMessage.Reconfigure(parameter, node, value, ticket) : null;
     }
 

@@ -84,8 +84,9 @@ final class RosterAgreement {
         this.self = self;
         this.memory = memory;
         this.wanted = wanted;
-        record = memory.record().orElseGet(() -> RosterRecord.first(wanted)
-                .of(new Identity(memory.lost().cluster(), 0, false, false)));
+        record = memory.record()
+                .orElseGet(() ->
+                        RosterRecord.first(wanted).of(new Identity(memory.lost().cluster(), 0, false, false)));
         latest = record;
         isDamaged = memory.isDamaged();
     }
@@ -207,19 +208,16 @@ final class RosterAgreement {
         if (message instanceof QuorumMessage.Reconfigure request && vouchesForAbsentNodes(request)) {
             identities.onVouchedFor();
         }
-        if (message instanceof QuorumMessage.RosterWanted wish) {
-            wantedBy.put(sender, wish.roster());
-            recountFiles();
-        } else if (message instanceof QuorumMessage.IdentityStored stored) {
-            identities.onStored(sender, stored);
-        } else if (message instanceof QuorumMessage.RosterPledged promise) {
-            pledges.onPledged(sender, promise);
-        } else if (message instanceof QuorumMessage.PledgesOverdue overdue) {
-            pledges.onOverdue(overdue);
-        } else if (message instanceof QuorumMessage.Reconfigure request && givesUpAbsentNodes(request)) {
-            giveUpAbsentNodes();
-        } else {
-            countsFor(message).forEach(count -> count.onMessage(sender, message));
+        switch (message) {
+            case QuorumMessage.RosterWanted wish -> {
+                wantedBy.put(sender, wish.roster());
+                recountFiles();
+            }
+            case QuorumMessage.IdentityStored stored -> identities.onStored(sender, stored);
+            case QuorumMessage.RosterPledged promise -> pledges.onPledged(sender, promise);
+            case QuorumMessage.PledgesOverdue overdue -> pledges.onOverdue(overdue);
+            case QuorumMessage.Reconfigure request when givesUpAbsentNodes(request) -> giveUpAbsentNodes();
+            default -> countsFor(message).forEach(count -> count.onMessage(sender, message));
         }
         advance(out);
     }
@@ -535,6 +533,7 @@ final class RosterAgreement {
     }
 
     /** Where this node counts by something other than its file, and what an operator can do. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     List<String> notices() {
         if (current == null) {
             return List.of();

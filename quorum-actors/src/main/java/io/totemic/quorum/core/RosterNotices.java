@@ -53,17 +53,14 @@ final class RosterNotices {
      */
     static String beforeStart(final Roster file, final Roster agreed, final StartRehearsal.Outcome expected) {
         final NodeSet remaining = agreed.nodes().and(file.nodes());
-        final String outcome =
-                switch (expected) {
-                    case STATE_LEFT_BEHIND ->
-                        "The new nodes are a quorum by themselves, and would begin a cluster without the replicated"
-                                + " state";
-                    case NOT_IN_FORCE ->
-                        "Even with all nodes of the file, this node will not count by it, unless the others have agreed"
-                                + " on it while this node was away";
-                    case DEPENDS_ON_ORDER ->
-                        "Whether the file comes into force depends on the order in which the nodes meet";
-                };
+        final String outcome = switch (expected) {
+            case STATE_LEFT_BEHIND ->
+                "The new nodes are a quorum by themselves, and would begin a cluster without the replicated" + " state";
+            case NOT_IN_FORCE ->
+                "Even with all nodes of the file, this node will not count by it, unless the others have agreed"
+                        + " on it while this node was away";
+            case DEPENDS_ON_ORDER -> "Whether the file comes into force depends on the order in which the nodes meet";
+        };
         return difference(file, agreed) + ". " + outcome + ". First start only "
                 + (remaining.size() == 1 ? "node " : "nodes ") + remaining + ". " + force(agreed.votesOf(remaining))
                 + ". Then start the new nodes";

@@ -249,8 +249,8 @@ public final class LeaseKeeper {
         publish();
         effects.drainTo(this::apply, barrier);
         final long pulseNs = pulses.onTime(nowNs, sends, verdicts);
-        sends.drainTo(
-                send -> send.targets().forEach(target -> environment.pulses().accept(target, send.pulse())));
+        sends.drainTo(send ->
+                send.targets().forEach(target -> environment.pulses().accept(target, send.pulse())));
         verdicts.drainTo(this::apply);
         final long leaseNs = lease.checkLapse(nowNs, effects);
         effects.drainTo(this::apply, barrier);

@@ -80,12 +80,11 @@ class VoteQuorumTableTest {
     private static void check(
             final IdealCluster cluster, final String line, final NodeId node, final String[] expected) {
         final QuorumVerdict verdict = cluster.verdict(node);
-        final QuorumVerdict.State state =
-                switch (expected[0]) {
-                    case "Q" -> QuorumVerdict.State.QUORATE;
-                    case "N" -> QuorumVerdict.State.NOT_QUORATE;
-                    default -> QuorumVerdict.State.PENDING;
-                };
+        final QuorumVerdict.State state = switch (expected[0]) {
+            case "Q" -> QuorumVerdict.State.QUORATE;
+            case "N" -> QuorumVerdict.State.NOT_QUORATE;
+            default -> QuorumVerdict.State.PENDING;
+        };
         assertThat(verdict.state()).as("%s: %s", line, cluster.status(node)).isEqualTo(state);
         if (expected.length > 1) {
             assertThat(verdict.expectedVotes() + "/" + verdict.totalVotes() + "/" + verdict.quorum())

@@ -189,15 +189,18 @@ final class ClientSession {
             final LongFunction<Answer> answerAt,
             final long nowNs) {
         parked.add(new Parked(question, nowNs + Limits.WAIT_MAX.toNanos(), until::isDone, answerAt));
-        final var unused = until.thenRun(ofTypes.onNews());
+        final var _ = until.thenRun(ofTypes.onNews());
     }
 
     void onWaiting(final Question question, final ClientRequests.Waiting call, final long nowNs) {
         if (call.isReady().getAsBoolean()) {
             question.answer(call.answer().get());
         } else {
-            parked.add(new Parked(question, nowNs + waitNs(call.waitMs()), call.isReady(), atNs -> call.answer()
-                    .get()));
+            parked.add(new Parked(
+                    question,
+                    nowNs + waitNs(call.waitMs()),
+                    call.isReady(),
+                    atNs -> call.answer().get()));
         }
     }
 
@@ -391,7 +394,7 @@ final class ClientSession {
             visits.get().end(how);
         } else {
             locks.values().forEach(lock -> {
-                final var unused = lock.proxy.release();
+                final var _ = lock.proxy.release();
             });
         }
         watches.values().forEach(allWatches::remove);

@@ -23,7 +23,7 @@ final class Closings {
 
     /** Answers the question with the outcome, or refuses it if the outcome does not come in time. */
     void add(final Question question, final CompletionStage<Answer> outcome, final long arrivedNs) {
-        final var unused = outcome.thenAccept(question::answer);
+        final var _ = outcome.thenAccept(question::answer);
         if (!question.isAnswered()) {
             waiting.add(new Closing(question, arrivedNs + Limits.WAIT_MAX.toNanos()));
         }

@@ -55,8 +55,9 @@ final class ClosedSessionTest {
         assertThat(table.visits).isEmpty();
 
         queue.visits.get(0).onGone();
-        assertThat(table.visits).singleElement().satisfies(visit -> assertThat(visit.ending())
-                .contains(Visit.Ending.CLOSED));
+        assertThat(table.visits)
+                .singleElement()
+                .satisfies(visit -> assertThat(visit.ending()).contains(Visit.Ending.CLOSED));
         assertThat(ended).isNotDone();
 
         table.visits.get(0).onGone();
@@ -65,7 +66,7 @@ final class ClosedSessionTest {
 
     @Test
     void shouldNotWaitForAStateThatKnowsNoSessions() {
-        final var unused = session.endInOrder(List.of(new State(false)), List.of(table));
+        final var _ = session.endInOrder(List.of(new State(false)), List.of(table));
 
         assertThat(table.visits).hasSize(1);
     }

@@ -42,7 +42,7 @@ public final class Keeper {
     @InternalApi
     public static void startBesideApplication(final TotemicNode node) {
         if (NodeServices.of(node).registry().keeping().host() == Keeping.Host.NONE) {
-            final var unused = new Keeper(node, Keeping.Host.APPLICATION);
+            final var _ = new Keeper(node, Keeping.Host.APPLICATION);
         }
     }
 

@@ -238,10 +238,13 @@ final class KeeperActor extends AbstractBehavior<KeeperActor.Command> {
                 Keeping.nodesIn(StateBudget.GROUP, seen.directory).minus(NodeSet.of(node.self()));
         final Map<String, String> refused = new TreeMap<>();
         final Map<String, String> postponed = new TreeMap<>();
-        plan.toOpen().stream().filter(group -> !seen.held.contains(group)).forEach(group -> room.delayOf(group, others)
-                .ifPresentOrElse(
-                        reason -> postponed.put(group, reason), () -> open(group, seen.directory.containsKey(group))
-                                .ifPresent(reason -> refused.put(group, reason))));
+        plan.toOpen().stream()
+                .filter(group -> !seen.held.contains(group))
+                .forEach(group -> room.delayOf(group, others)
+                        .ifPresentOrElse(
+                                reason -> postponed.put(group, reason),
+                                () -> open(group, seen.directory.containsKey(group))
+                                        .ifPresent(reason -> refused.put(group, reason))));
         report(refused, postponed);
         isReading = false;
         timers.startSingleTimer(new Look(), INTERVAL);

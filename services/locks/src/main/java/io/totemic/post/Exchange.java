@@ -150,7 +150,7 @@ final class Exchange implements Outbox.Effects<PostSignal.Send> {
         final long term = ++lastTerm;
         terms.put(term, new Served(new Inbox(term, serve.name()), serve));
         multicast(terms.get(term).inbox.announcement());
-        final var unused = serve.office().whenOver().thenRun(() -> actor.tell(new PostSignal.TermOver(term)));
+        final var _ = serve.office().whenOver().thenRun(() -> actor.tell(new PostSignal.TermOver(term)));
     }
 
     private void onLetter(final GroupMember sender, final Frame.Letter letter) {
@@ -174,7 +174,7 @@ final class Exchange implements Outbox.Effects<PostSignal.Send> {
         taken.put(parcel, new Taken(letter.term(), tick + TIMEOUT_TICKS, letter.payload().length));
         takenBytes += letter.payload().length;
         final var handled = new PostSignal.Handled(letter.term(), sender, letter.number(), parcel);
-        final var unused = parcel.result.thenRun(() -> actor.tell(handled));
+        final var _ = parcel.result.thenRun(() -> actor.tell(handled));
     }
 
     private void onHandled(final PostSignal.Handled handled) {
@@ -250,7 +250,7 @@ final class Exchange implements Outbox.Effects<PostSignal.Send> {
     }
 
     private void multicast(final Frame frame) {
-        final var unused = group.multicast(PostCodec.encode(frame)).whenComplete((sent, failure) -> {
+        final var _ = group.multicast(PostCodec.encode(frame)).whenComplete((sent, failure) -> {
             // Any other failure comes with the end of the node, which ends all letters as unknown.
             if (failure != null && failure.getCause() instanceof NotSentException refused) {
                 actor.tell(new PostSignal.Unsent(frame, refused.getMessage()));

@@ -89,7 +89,7 @@ public final class Parcel<M, A> {
         }
         final Consumer<A> encode = value -> answer.complete(wantsAnswer() ? answers.encode(value) : new byte[0]);
         // The stages of Pekko would otherwise run this on the common pool, perhaps after the receiver has stopped.
-        final var unused = CalledWrites.runTerm(
+        final var _ = CalledWrites.runTerm(
                         List.<Stay>of(office), () -> step.handle(message).thenAcceptAsync(encode, Runnable::run))
                 .handle((done, failure) -> failure == null
                         ? result.complete(new Result(Outcome.DONE, answer.join()))

@@ -93,7 +93,7 @@ public final class Post<M, A> implements Recipients<M, A> {
         actor = node.services().spawn(post, "totemic-post", ReplicaDispatcher.PROPS);
         calls.callBackOn(node.services().callbacks());
         calls.connect(actor, new PostSignal.Attach(), CLOSED);
-        final var unused = calls.whenStopped().thenRun(() -> {
+        final var _ = calls.whenStopped().thenRun(() -> {
             hasStopped = true;
             undrained.values().forEach(drained -> drained.complete(null));
         });
@@ -118,7 +118,7 @@ public final class Post<M, A> implements Recipients<M, A> {
         };
         final long number = served.incrementAndGet();
         undrained.put(number, drained);
-        final var unused = drained.thenRun(() -> undrained.remove(number));
+        final var _ = drained.thenRun(() -> undrained.remove(number));
         if (hasStopped) {
             drained.complete(null);
         }
@@ -197,7 +197,7 @@ public final class Post<M, A> implements Recipients<M, A> {
 
     @Override
     public void close() {
-        final var unused = closeAsync();
+        final var _ = closeAsync();
     }
 
     @Override

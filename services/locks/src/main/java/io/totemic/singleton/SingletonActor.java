@@ -155,7 +155,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         // This actor hears nothing of an instance that outlives its restart, so another one watches it.
         node.services().spawn(watcher(instance, elected.ended()), "totemic-singleton-watch");
         final ActorRef<Command<M>> self = getContext().getSelf();
-        final var unused = duty.serve.apply(office, instance).thenRun(() -> self.tell(new Deposed<>(office)));
+        final var _ = duty.serve.apply(office, instance).thenRun(() -> self.tell(new Deposed<>(office)));
     }
 
     private static Behavior<Void> watcher(final ActorRef<?> watched, final CompletableFuture<Void> ended) {
@@ -174,7 +174,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         final boolean isRunning = isRunning();
         final Place last = token;
         final long dropped = droppedMessages;
-        final var unused = table.state(Candidate.KEY).thenAccept(lock -> {
+        final var _ = table.state(Candidate.KEY).thenAccept(lock -> {
             final var holder = lock.holders().isEmpty() ? null : lock.holders().get(0);
             replyTo.tell(new Status(
                     isRunning, last, dropped, new ClusterSingleton.Lock(lock.role(), holder, lock.waiting())));
@@ -198,7 +198,7 @@ final class SingletonActor<M> extends AbstractBehavior<Command<M>> {
         if (instance != null) {
             getContext().stop(instance);
         }
-        final var unused = withdraw().thenRun(duty.onStopped);
+        final var _ = withdraw().thenRun(duty.onStopped);
         return this;
     }
 }

@@ -73,7 +73,7 @@ public final class Entities {
                             ShardActor.create(
                                     key -> InOffice.of(office, wrap, () -> entity.apply(key, office.token())), stopped),
                             "totemic-shard");
-            final var unused = post.serve(shard, office, parcel -> actor.tell(new ShardActor.Deliver(parcel)))
+            final var _ = post.serve(shard, office, parcel -> actor.tell(new ShardActor.Deliver(parcel)))
                     .thenRun(() -> actor.tell(new ShardActor.Stop()));
             return stopped;
         });

@@ -64,7 +64,7 @@ final class ListenerCalls {
         final Active due = new Active(office, false);
         active.put(work, due);
         office.share();
-        final var unused = office.whenOver().thenRun(onLapsed);
+        final var _ = office.whenOver().thenRun(onLapsed);
         executor.execute(() -> {
             if (!office.isOver() && active.replace(work, due, new Active(office, true))) {
                 final Outcome outcome = ThreadStays.within(
@@ -94,7 +94,7 @@ final class ListenerCalls {
             engaged.remove(work);
             then.accept(outcome);
         };
-        final var unused = hosts.onEnded(work).thenRunAsync(release, executor);
+        final var _ = hosts.onEnded(work).thenRunAsync(release, executor);
     }
 
     private Outcome call(final String work, final Runnable method) {

@@ -28,7 +28,7 @@ record ReceiverCalls<M, A>(Post<M, A> post, Roles.Receiver<M, A> receiver, Execu
             }
         });
         final CompletableFuture<Void> idle = new CompletableFuture<>();
-        final var unused = post.serve(work, office, parcel -> {
+        final var _ = post.serve(work, office, parcel -> {
                     steps.add(() -> handle(work, parcel));
                     runner.request();
                 })

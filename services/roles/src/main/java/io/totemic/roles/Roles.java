@@ -277,7 +277,7 @@ public final class Roles implements AutoCloseable, OpenState {
             final String name = RolesType.KIND.nameOf(LockEngine.TABLES.groupOf(open.group));
             final Post<M, A> post = new Post<>(open.node, Post.TO_ROLES, name, messages, answers, work -> work);
             post.closeWith(this::closeAsync);
-            final var unused = open.calls.whenStopped().thenRun(post::close);
+            final var _ = open.calls.whenStopped().thenRun(post::close);
             hosts().set(new ReceiverCalls<>(post, receiver, open.node.services().callbacks()));
             return post;
         }

@@ -265,6 +265,7 @@ public final class QuorumTrace {
      * of the votes, they cannot tell that from the growth of their own cluster. Only the operator, who starts them
      * after the reload, puts their rings in an order with the earlier ones. Their leases must still not overlap.
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     Set<RingId> ringsOfReusedHosts() {
         if (!hasChangingRosters) {
             return Set.of();

@@ -119,9 +119,11 @@ public final class LocalCluster implements BeforeEachCallback, AfterEachCallback
         final List<Integer> servers = (ids.length == 0 ? IntStream.rangeClosed(1, size) : Arrays.stream(ids))
                 .mapToObj(id -> checked(id).value())
                 .toList();
-        final TotemicClient client = TotemicClient.over(new LocalTransport(servers, id -> Optional.ofNullable(
-                        running.get(id))
-                .map(node -> gateways.computeIfAbsent(node, absent -> new Gateway(node.totemic(), Optional.empty())))));
+        final TotemicClient client = TotemicClient.over(new LocalTransport(
+                servers,
+                id -> Optional.ofNullable(running.get(id))
+                        .map(node -> gateways.computeIfAbsent(
+                                node, absent -> new Gateway(node.totemic(), Optional.empty())))));
         clients.add(client);
         return client;
     }

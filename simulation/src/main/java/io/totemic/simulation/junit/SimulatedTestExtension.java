@@ -73,7 +73,7 @@ public final class SimulatedTestExtension implements TestTemplateInvocationConte
     }
 
     /** State that all runs of one test share. JUnit closes it after the test. */
-    private static final class Runs implements ExtensionContext.Store.CloseableResource {
+    private static final class Runs implements AutoCloseable {
         private final SeedSeries series;
         private int left;
         private boolean hasFailed;

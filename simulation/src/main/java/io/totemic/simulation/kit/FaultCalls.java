@@ -25,37 +25,27 @@ final class FaultCalls {
 
     /** Such as {@code crash(2)}. */
     static String of(final Action action) {
-        if (action instanceof Action.Start start) {
-            return call("start", start.node().value());
-        } else if (action instanceof Action.Crash crash) {
-            return call("crash", crash.node().value());
-        } else if (action instanceof Action.Leave leave) {
-            return call("leaveAtOnce", leave.node().value());
-        } else if (action instanceof Action.Pause pause) {
-            return call("pause", pause.node().value(), Duration.ofNanos(pause.durationNs()));
-        } else if (action instanceof Action.AwaitCalls await) {
-            return call("runToCall", await.node().value(), await.calls(), InjectedFaults.AIM_WITHIN);
-        } else if (action instanceof Action.Slow slow) {
-            return call("slow", slow.node().value(), slow.factor());
-        } else if (action instanceof Action.LoseDisk lose) {
-            return call("loseDisk", lose.node().value());
-        } else if (action instanceof Action.Partition partition) {
-            return call("partition", partition.parts().toArray());
-        } else if (action instanceof Action.Join) {
-            return call("join");
-        } else if (action instanceof Action.Cut cut) {
-            return call("cut", cut.from(), cut.to());
-        } else if (action instanceof Action.Mend mend) {
-            return call("mend", mend.from(), mend.to());
-        } else if (action instanceof Action.Restore restore) {
-            return call("restore", restore.from(), restore.to());
-        } else if (action instanceof Action.Congest congest) {
-            return call("congest", congest.node().value(), congest.port());
-        } else if (action instanceof Action.Degrade degrade
-                && degrade.streams().equals(List.of(FrameStream.values()))) {
-            return call("degrade", degrade.from(), degrade.to(), degrade.conditions());
-        }
-        return call("act", action);
+        return switch (action) {
+            case Action.Start start -> call("start", start.node().value());
+            case Action.Crash crash -> call("crash", crash.node().value());
+            case Action.Leave leave -> call("leaveAtOnce", leave.node().value());
+            case Action.Pause pause -> call("pause", pause.node().value(), Duration.ofNanos(pause.durationNs()));
+            case Action.AwaitCalls await ->
+                call("runToCall", await.node().value(), await.calls(), InjectedFaults.AIM_WITHIN);
+            case Action.Slow slow -> call("slow", slow.node().value(), slow.factor());
+            case Action.LoseDisk lose -> call("loseDisk", lose.node().value());
+            case Action.Partition partition ->
+                call("partition", partition.parts().toArray());
+            case Action.Join _ -> call("join");
+            case Action.Cut cut -> call("cut", cut.from(), cut.to());
+            case Action.Mend mend -> call("mend", mend.from(), mend.to());
+            case Action.Restore restore -> call("restore", restore.from(), restore.to());
+            case Action.Congest congest -> call("congest", congest.node().value(), congest.port());
+            case Action.Degrade degrade
+            when degrade.streams().equals(List.of(FrameStream.values())) ->
+                call("degrade", degrade.from(), degrade.to(), degrade.conditions());
+            default -> call("act", action);
+        };
     }
 
     static String call(final String method, final Object... arguments) {

@@ -149,16 +149,15 @@ final class InjectedFaults {
     }
 
     private static Optional<NodeId> victimOf(final Action action) {
-        if (action instanceof Action.Pause pause) {
-            return Optional.of(pause.node());
-        } else if (action instanceof Action.Crash crash) {
-            return Optional.of(crash.node());
-        } else if (action instanceof Action.Partition partition) {
-            return partition.parts().stream()
-                    .filter(part -> !part.isEmpty())
-                    .min(Comparator.comparingInt(NodeSet::size))
-                    .map(part -> part.asList().get(0));
-        }
-        return Optional.empty();
+        return switch (action) {
+            case Action.Pause pause -> Optional.of(pause.node());
+            case Action.Crash crash -> Optional.of(crash.node());
+            case Action.Partition partition ->
+                partition.parts().stream()
+                        .filter(part -> !part.isEmpty())
+                        .min(Comparator.comparingInt(NodeSet::size))
+                        .map(part -> part.asList().get(0));
+            default -> Optional.empty();
+        };
     }
 }

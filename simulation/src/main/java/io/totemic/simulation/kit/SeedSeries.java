@@ -55,9 +55,11 @@ public final class SeedSeries implements AutoCloseable {
     /** Checks a run whose test method has returned. */
     public void finish(final SeedRun run) {
         run.finish();
-        run.cluster().anyUserCode().ifPresent(code -> code.conditions()
-                .reached()
-                .forEach((goal, isReached) -> reached.merge(goal, isReached, Boolean::logicalOr)));
+        run.cluster()
+                .anyUserCode()
+                .ifPresent(code -> code.conditions()
+                        .reached()
+                        .forEach((goal, isReached) -> reached.merge(goal, isReached, Boolean::logicalOr)));
         if (begun == 1) {
             first = run;
         } else if (begun == 2 && first != null) {

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Runs a test once for each seed, for test frameworks other than JUnit 5.
+ * Runs a test once for each seed, for test frameworks other than JUnit Jupiter.
  * <pre>{@code
  * Seeds.ofNodes(5).count(100).check(cluster -> cluster.start().awaitOneRing());
  * }</pre>

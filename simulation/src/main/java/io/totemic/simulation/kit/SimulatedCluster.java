@@ -674,7 +674,7 @@ public final class SimulatedCluster {
     /** Starts a thread on each node that is up, and on every node that starts later, as an application's main does. */
     public SimulatedCluster startThreadOnEach(final String name, final BlockingCode code) {
         final Consumer<NodeId> start = node -> {
-            final var unused = startThread(node.value(), name, code);
+            final var _ = startThread(node.value(), name, code);
         };
         onStarted.add(start);
         up().forEach(start);

@@ -119,32 +119,21 @@ final class FaultColumn {
     }
 
     private static NodeId nodeOf(final Action action) {
-        if (action instanceof Action.Start start) {
-            return start.node();
-        } else if (action instanceof Action.Crash crash) {
-            return crash.node();
-        } else if (action instanceof Action.Throw thrown) {
-            return thrown.node();
-        } else if (action instanceof Action.TellWill will) {
-            return will.node();
-        } else if (action instanceof Action.Leave leave) {
-            return leave.node();
-        } else if (action instanceof Action.Pause pause) {
-            return pause.node();
-        } else if (action instanceof Action.Slow slow) {
-            return slow.node();
-        } else if (action instanceof Action.JumpClock jump) {
-            return jump.node();
-        } else if (action instanceof Action.LoseDisk lose) {
-            return lose.node();
-        } else if (action instanceof Action.StoreRing store) {
-            return store.node();
-        } else if (action instanceof Action.Congest congest) {
-            return congest.node();
-        } else if (action instanceof Action.SlowDisk slow) {
-            return slow.node();
-        }
-        return null;
+        return switch (action) {
+            case Action.Start start -> start.node();
+            case Action.Crash crash -> crash.node();
+            case Action.Throw thrown -> thrown.node();
+            case Action.TellWill will -> will.node();
+            case Action.Leave leave -> leave.node();
+            case Action.Pause pause -> pause.node();
+            case Action.Slow slow -> slow.node();
+            case Action.JumpClock jump -> jump.node();
+            case Action.LoseDisk lose -> lose.node();
+            case Action.StoreRing store -> store.node();
+            case Action.Congest congest -> congest.node();
+            case Action.SlowDisk slow -> slow.node();
+            default -> null;
+        };
     }
 
     private static boolean isRepair(final Action action) {

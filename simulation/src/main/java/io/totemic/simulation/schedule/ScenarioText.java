@@ -56,119 +56,95 @@ public final class ScenarioText {
         text.append("nodes ").append(scenario.nodes()).append('\n');
         text.append("duration ").append(seconds(scenario.durationNs())).append('\n');
         text.append("network ").append(conditions(scenario.network())).append('\n');
-        scenario.totem().forEach((key, value) -> text.append("totem ")
-                .append(key)
-                .append(' ')
-                .append(value)
-                .append('\n'));
+        scenario.totem()
+                .forEach((key, value) -> text.append("totem ")
+                        .append(key)
+                        .append(' ')
+                        .append(value)
+                        .append('\n'));
         if (scenario.initialSeq() != 0) {
             text.append("initial-seq ")
                     .append(Integer.toUnsignedString(scenario.initialSeq()))
                     .append('\n');
         }
-        scenario.schedule().steps().forEach(step -> text.append(seconds(step.atNs()))
-                .append(' ')
-                .append(action(step.action()))
-                .append('\n'));
+        scenario.schedule()
+                .steps()
+                .forEach(step -> text.append(seconds(step.atNs()))
+                        .append(' ')
+                        .append(action(step.action()))
+                        .append('\n'));
         return text.toString();
     }
 
     /** The text of an action, without its time. */
     public static String action(final Action action) {
-        if (action instanceof Action.Start start) {
-            return "start " + start.node();
-        } else if (action instanceof Action.Crash crash) {
-            return "crash " + crash.node();
-        } else if (action instanceof Action.Throw thrown) {
-            return "throw " + thrown.node() + " " + name(thrown.error()) + " " + name(thrown.actor()) + " "
-                    + thrown.calls();
-        } else if (action instanceof Action.TellWill will) {
-            return "will " + will.node() + " " + name(will.life());
-        } else if (action instanceof Action.Leave leave) {
-            return "leave " + leave.node();
-        } else if (action instanceof Action.Pause pause) {
-            return "pause " + pause.node() + " " + seconds(pause.durationNs());
-        } else if (action instanceof Action.AwaitCalls await) {
-            return "await-calls " + await.node() + " " + await.calls();
-        } else if (action instanceof Action.Slow slow) {
-            return "slow " + slow.node() + " " + slow.factor();
-        } else if (action instanceof Action.JumpClock jump) {
-            return "clock " + jump.node() + " " + seconds(jump.byNs());
-        } else if (action instanceof Action.LoseDisk lose) {
-            return "lose-disk " + lose.node();
-        } else if (action instanceof Action.Build build) {
-            return "build " + build.node() + " " + build.level();
-        } else if (action instanceof Action.StoreRing store) {
-            return "store-ring " + store.node() + " " + Long.toHexString(store.ringSeq());
-        } else if (action instanceof Action.SlowDisk slow) {
-            return "slow-disk " + slow.node() + " " + seconds(slow.writeNs());
-        } else if (action instanceof Action.Partition partition) {
-            return "partition "
-                    + partition.parts().stream().map(ScenarioText::nodes).collect(Collectors.joining(" | "));
-        } else if (action instanceof Action.Join) {
-            return "join";
-        } else if (action instanceof Action.Cut cut) {
-            return "cut " + nodes(cut.from()) + " > " + nodes(cut.to());
-        } else if (action instanceof Action.Mend mend) {
-            return "mend " + nodes(mend.from()) + " > " + nodes(mend.to());
-        } else if (action instanceof Action.Degrade degrade) {
-            return "degrade " + nodes(degrade.from()) + " > " + nodes(degrade.to()) + " "
-                    + degrade.streams().stream()
-                            .map(stream -> stream.name().toLowerCase(Locale.ROOT))
-                            .collect(Collectors.joining(","))
-                    + " " + conditions(degrade.conditions());
-        } else if (action instanceof Action.Restore restore) {
-            return "restore " + nodes(restore.from()) + " > " + nodes(restore.to());
-        } else if (action instanceof Action.Congest congest) {
-            return "congest " + congest.node() + " " + port(congest.port());
-        } else if (action instanceof Action.Send send) {
-            return "send " + send.node() + " " + send.messages() + " " + send.maxBytes();
-        } else if (action instanceof Action.LeaveGroup leave) {
-            return "leave-group " + leave.node() + " " + seconds(leave.awayNs());
-        }
-        return ofMember(action);
+        return switch (action) {
+            case Action.Start start -> "start " + start.node();
+            case Action.Crash crash -> "crash " + crash.node();
+            case Action.Throw thrown ->
+                "throw " + thrown.node() + " " + name(thrown.error()) + " " + name(thrown.actor()) + " "
+                        + thrown.calls();
+            case Action.TellWill will -> "will " + will.node() + " " + name(will.life());
+            case Action.Leave leave -> "leave " + leave.node();
+            case Action.Pause pause -> "pause " + pause.node() + " " + seconds(pause.durationNs());
+            case Action.AwaitCalls await -> "await-calls " + await.node() + " " + await.calls();
+            case Action.Slow slow -> "slow " + slow.node() + " " + slow.factor();
+            case Action.JumpClock jump -> "clock " + jump.node() + " " + seconds(jump.byNs());
+            case Action.LoseDisk lose -> "lose-disk " + lose.node();
+            case Action.Build build -> "build " + build.node() + " " + build.level();
+            case Action.StoreRing store -> "store-ring " + store.node() + " " + Long.toHexString(store.ringSeq());
+            case Action.SlowDisk slow -> "slow-disk " + slow.node() + " " + seconds(slow.writeNs());
+            case Action.Partition partition ->
+                "partition "
+                        + partition.parts().stream().map(ScenarioText::nodes).collect(Collectors.joining(" | "));
+            case Action.Join _ -> "join";
+            case Action.Cut cut -> "cut " + nodes(cut.from()) + " > " + nodes(cut.to());
+            case Action.Mend mend -> "mend " + nodes(mend.from()) + " > " + nodes(mend.to());
+            case Action.Degrade degrade ->
+                "degrade " + nodes(degrade.from()) + " > " + nodes(degrade.to()) + " "
+                        + degrade.streams().stream()
+                                .map(stream -> stream.name().toLowerCase(Locale.ROOT))
+                                .collect(Collectors.joining(","))
+                        + " " + conditions(degrade.conditions());
+            case Action.Restore restore -> "restore " + nodes(restore.from()) + " > " + nodes(restore.to());
+            case Action.Congest congest -> "congest " + congest.node() + " " + port(congest.port());
+            case Action.Send send -> "send " + send.node() + " " + send.messages() + " " + send.maxBytes();
+            case Action.LeaveGroup leave -> "leave-group " + leave.node() + " " + seconds(leave.awayNs());
+            default -> ofMember(action);
+        };
     }
 
     private static String ofMember(final Action action) {
-        if (action instanceof Action.JoinMember join) {
-            return "join-member " + join.node() + " " + join.group() + " " + join.windowBytes() + " "
-                    + seconds(join.paceNs());
-        } else if (action instanceof Action.LeaveMember leave) {
-            return "leave-member " + leave.node() + " " + leave.which();
-        } else if (action instanceof Action.KillMember kill) {
-            return "kill-member " + kill.node() + " " + kill.which();
-        } else if (action instanceof Action.StallMember stall) {
-            return "stall-member " + stall.node() + " " + stall.which() + " " + seconds(stall.durationNs());
-        } else if (action instanceof Action.SendFrom send) {
-            return "send-from " + send.node() + " " + send.which() + " " + send.messages() + " " + send.maxBytes();
-        }
-        return ofVotes(action);
+        return switch (action) {
+            case Action.JoinMember join ->
+                "join-member " + join.node() + " " + join.group() + " " + join.windowBytes() + " "
+                        + seconds(join.paceNs());
+            case Action.LeaveMember leave -> "leave-member " + leave.node() + " " + leave.which();
+            case Action.KillMember kill -> "kill-member " + kill.node() + " " + kill.which();
+            case Action.StallMember stall ->
+                "stall-member " + stall.node() + " " + stall.which() + " " + seconds(stall.durationNs());
+            case Action.SendFrom send ->
+                "send-from " + send.node() + " " + send.which() + " " + send.messages() + " " + send.maxBytes();
+            default -> ofVotes(action);
+        };
     }
 
     private static String ofVotes(final Action action) {
-        if (action instanceof Action.SetVotes set) {
-            return "set-votes " + set.node() + " " + set.of() + " " + set.votes();
-        } else if (action instanceof Action.SetExpectedVotes set) {
-            return "set-expected-votes " + set.node() + " " + set.votes();
-        } else if (action instanceof Action.CancelWaitForAll cancel) {
-            return "cancel-wait-for-all " + cancel.node();
-        } else if (action instanceof Action.LoadKey load) {
-            return "load-key " + load.node();
-        } else if (action instanceof Action.ActivateKey activate) {
-            return "activate-key " + activate.node() + " " + activate.key();
-        } else if (action instanceof Action.RetireKey retire) {
-            return "retire-key " + retire.node() + " " + retire.key();
-        } else if (action instanceof Action.WriteFile write) {
-            return "write-file " + write.node() + " " + (write.isValid() ? VALID : "wrong");
-        } else if (action instanceof Action.WriteVotes write) {
-            return "write-votes " + write.node() + " "
-                    + write.votes().stream().map(String::valueOf).collect(Collectors.joining(","));
-        } else if (action instanceof Action.Reload reload) {
-            return "reload " + reload.node();
-        } else if (action instanceof Action.Propose propose) {
-            return "propose " + propose.node();
-        }
-        throw new IllegalStateException("no text for " + action);
+        return switch (action) {
+            case Action.SetVotes set -> "set-votes " + set.node() + " " + set.of() + " " + set.votes();
+            case Action.SetExpectedVotes set -> "set-expected-votes " + set.node() + " " + set.votes();
+            case Action.CancelWaitForAll cancel -> "cancel-wait-for-all " + cancel.node();
+            case Action.LoadKey load -> "load-key " + load.node();
+            case Action.ActivateKey activate -> "activate-key " + activate.node() + " " + activate.key();
+            case Action.RetireKey retire -> "retire-key " + retire.node() + " " + retire.key();
+            case Action.WriteFile write -> "write-file " + write.node() + " " + (write.isValid() ? VALID : "wrong");
+            case Action.WriteVotes write ->
+                "write-votes " + write.node() + " "
+                        + write.votes().stream().map(String::valueOf).collect(Collectors.joining(","));
+            case Action.Reload reload -> "reload " + reload.node();
+            case Action.Propose propose -> "propose " + propose.node();
+            default -> throw new IllegalStateException("no text for " + action);
+        };
     }
 
     private static String name(final Enum<?> constant) {

@@ -46,6 +46,7 @@ public abstract class Seams {
     }
 
     /** Ends {@link #open}. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     protected final void close() {
         running = null;
         synchronized (Seams.class) {
@@ -339,7 +340,7 @@ public abstract class Seams {
         final Seams seams = current();
         if (seams != null && !future.isDone()) {
             final Runnable cancel = seams.later(timeoutNs, task);
-            final var unused = future.whenComplete((value, failure) -> cancel.run());
+            final var _ = future.whenComplete((value, failure) -> cancel.run());
         }
         return seams != null;
     }

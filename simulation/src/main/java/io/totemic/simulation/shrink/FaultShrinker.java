@@ -73,22 +73,24 @@ public final class FaultShrinker {
     }
 
     private static boolean repairs(final Action repair, final Action fault) {
-        if (repair instanceof Action.Start start) {
-            return fault.equals(new Action.Crash(start.node()))
-                    || fault.equals(new Action.Leave(start.node()))
-                    || fault instanceof Action.Throw;
-        } else if (repair instanceof Action.Restore restore) {
-            return fault instanceof Action.Degrade degrade
-                    && !degrade.from().and(restore.from()).isEmpty()
-                    && !degrade.to().and(restore.to()).isEmpty();
-        } else if (repair instanceof Action.Mend mend) {
-            return fault instanceof Action.Cut cut
-                    && !cut.from().and(mend.from()).isEmpty()
-                    && !cut.to().and(mend.to()).isEmpty();
-        }
-        return repair instanceof Action.Join
-                ? fault instanceof Action.Partition
-                : repair.getClass() == fault.getClass();
+        return switch (repair) {
+            case Action.Start start ->
+                fault.equals(new Action.Crash(start.node()))
+                        || fault.equals(new Action.Leave(start.node()))
+                        || fault instanceof Action.Throw;
+            case Action.Restore restore ->
+                fault instanceof Action.Degrade degrade
+                        && !degrade.from().and(restore.from()).isEmpty()
+                        && !degrade.to().and(restore.to()).isEmpty();
+            case Action.Mend mend ->
+                fault instanceof Action.Cut cut
+                        && !cut.from().and(mend.from()).isEmpty()
+                        && !cut.to().and(mend.to()).isEmpty();
+            default ->
+                repair instanceof Action.Join
+                        ? fault instanceof Action.Partition
+                        : repair.getClass() == fault.getClass();
+        };
     }
 
     /** Keeps these faults with their aims and the repairs that may concern them, and the traffic. */

@@ -94,25 +94,24 @@ final class NodeRemoval {
     }
 
     private Optional<Action> ofSets(final Action action) {
-        if (action instanceof Action.Partition partition) {
-            final List<NodeSet> parts = partition.parts().stream()
-                    .map(this::nodes)
-                    .filter(part -> !part.isEmpty())
-                    .toList();
-            return Optional.of(new Action.Partition(parts));
-        } else if (action instanceof Action.Cut cut) {
-            return unlessEmpty(cut.from(), cut.to(), Action.Cut::new);
-        } else if (action instanceof Action.Mend mend) {
-            return unlessEmpty(mend.from(), mend.to(), Action.Mend::new);
-        } else if (action instanceof Action.Degrade degrade) {
-            return unlessEmpty(
-                    degrade.from(),
-                    degrade.to(),
-                    (from, to) -> new Action.Degrade(from, to, degrade.streams(), degrade.conditions()));
-        } else if (action instanceof Action.Restore restore) {
-            return unlessEmpty(restore.from(), restore.to(), Action.Restore::new);
-        }
-        return Optional.of(action);
+        return switch (action) {
+            case Action.Partition partition -> {
+                final List<NodeSet> parts = partition.parts().stream()
+                        .map(this::nodes)
+                        .filter(part -> !part.isEmpty())
+                        .toList();
+                yield Optional.of(new Action.Partition(parts));
+            }
+            case Action.Cut cut -> unlessEmpty(cut.from(), cut.to(), Action.Cut::new);
+            case Action.Mend mend -> unlessEmpty(mend.from(), mend.to(), Action.Mend::new);
+            case Action.Degrade degrade ->
+                unlessEmpty(
+                        degrade.from(),
+                        degrade.to(),
+                        (from, to) -> new Action.Degrade(from, to, degrade.streams(), degrade.conditions()));
+            case Action.Restore restore -> unlessEmpty(restore.from(), restore.to(), Action.Restore::new);
+            default -> Optional.of(action);
+        };
     }
 
     /** Creates an action on links. */
@@ -131,7 +130,7 @@ final class NodeRemoval {
     private List<Integer> without(final List<Integer> votes) {
         final List<Integer> remaining = new ArrayList<>(votes);
         if (removed.value() <= remaining.size()) {
-            remaining.remove(removed.value() - 1);
+            remaining.remove(/* index */ removed.value() - 1);
         }
         return remaining;
     }

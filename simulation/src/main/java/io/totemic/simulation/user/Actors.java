@@ -59,6 +59,7 @@ final class Actors {
     }
 
     /** The actors of a crashed process never run again, not even to stop, but their watchers must hear of that. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     void onCrash(final Owner owner) {
         for (final Mailbox mailbox : List.copyOf(byMailbox.keySet())) {
             if (byMailbox.get(mailbox).context.owner() == owner && mailbox.actor() != null) {

@@ -103,14 +103,13 @@ final class Baton {
         }
     }
 
-    @SuppressWarnings("deprecation") // Java 17 has no other way to get the id of a thread
     private static boolean isBlockedBy(final Thread blocked, final Thread owner) {
         final ThreadInfo info = blocked.getState() == Thread.State.BLOCKED
-                ? ManagementFactory.getThreadMXBean().getThreadInfo(blocked.getId())
+                ? ManagementFactory.getThreadMXBean().getThreadInfo(blocked.threadId())
                 : null;
         // The bell is held for an instant only.
         return info != null
-                && info.getLockOwnerId() == owner.getId()
+                && info.getLockOwnerId() == owner.threadId()
                 && !Frames.isKit(blocked.getStackTrace()[0].getClassName());
     }
 

@@ -38,6 +38,7 @@ final class Console extends OutputStream {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     static synchronized void restore() {
         if (--runs == 0) {
             System.setOut(System.out == out.replacement ? out.original : System.out);

@@ -39,6 +39,7 @@ public final class Findings {
         add(new Finding(() -> text, cause));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private void add(final Finding finding) {
         if (found.size() < KEPT
                 && (finding.cause == null || found.stream().noneMatch(old -> old.cause == finding.cause))) {

@@ -55,10 +55,11 @@ final class Frames {
 
     /** The same for the stack of the calling thread. */
     static List<String> callers() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .dropWhile(Frames::isKit)
-                .takeWhile(name -> !isKit(name))
-                .toList());
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .dropWhile(Frames::isKit)
+                        .takeWhile(name -> !isKit(name))
+                        .toList());
     }
 
     static boolean isThrownByUser(final Throwable thrown) {
@@ -83,13 +84,14 @@ final class Frames {
 
     /** Whether the method of Totemic that has called a seam returns to the user's code. */
     static boolean isReturningToUser() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .dropWhile(Frames::isKit)
-                .skip(1)
-                .filter(name -> !isLanguage(name))
-                .findFirst()
-                .filter(Frames::isUser)
-                .isPresent());
+        return StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
+                        .dropWhile(Frames::isKit)
+                        .skip(1)
+                        .filter(name -> !isLanguage(name))
+                        .findFirst()
+                        .filter(Frames::isUser)
+                        .isPresent());
     }
 
     /** The method of Totemic that is returning, and its caller, as in {@code put, called at Shop.java:12}. */

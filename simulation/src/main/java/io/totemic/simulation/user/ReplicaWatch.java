@@ -79,6 +79,7 @@ public final class ReplicaWatch {
         latest.forEach((group, states) -> states.keySet().forEach(owner -> compare(group, owner)));
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private void compare(final String group, final Owner owner) {
         final Applied own = latest.get(group).get(owner);
         latest.get(group).forEach((other, applied) -> {

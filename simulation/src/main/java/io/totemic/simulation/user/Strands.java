@@ -96,6 +96,7 @@ final class Strands {
     }
 
     /** Takes over a thread that is about to start. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     void adopt(final Context context, final Thread thread) {
         final Strand strand = register(new Strand(Strand.Kind.ADOPTED, "thread " + thread.getName(), context), thread);
         // One that refuses to end must not keep the JVM alive.
@@ -138,7 +139,7 @@ final class Strands {
             if (self.kind != Strand.Kind.WORKER || isEnding || self.isLost) {
                 return;
             }
-            final boolean unused = Thread.interrupted();
+            final var _ = Thread.interrupted();
             self.calls = 0;
             idle.get(self.context).push(self);
             baton.giveBack(self);

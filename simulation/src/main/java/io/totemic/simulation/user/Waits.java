@@ -163,6 +163,7 @@ final class Waits {
     }
 
     /** A method of Totemic returns. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     void onReturn() {
         if (!strands.canWait()) {
             return;
@@ -190,9 +191,8 @@ final class Waits {
     }
 
     /** Another thread that needed the same monitor would fail the test. */
-    @SuppressWarnings("deprecation") // Java 17 has no other way to get the id of a thread
     private static boolean mayHandBack() {
-        final long[] self = {Thread.currentThread().getId()};
+        final long[] self = {Thread.currentThread().threadId()};
         return !Frames.isInitialising()
                 && ManagementFactory.getThreadMXBean()
                                 .getThreadInfo(self, true, false)[0]

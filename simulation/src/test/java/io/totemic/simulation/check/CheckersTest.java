@@ -135,14 +135,17 @@ final class CheckersTest {
                     t.trace.received(P, message(1, RING_A, 5));
                     t.trace.received(P, new Trace.Damaged(id(1), 0));
                 }),
-                new Fault(MembershipTransitions.class, "not in the table: COMMIT token lost -> gather 5", t -> t.trace
-                        .coverage()
-                        .count(new MembershipStep(
-                                MembershipInput.TOKEN_LOST,
-                                StateName.COMMIT,
-                                MembershipStep.Outcome.GATHER,
-                                GatherReason.TOKEN_LOST_IN_RECOVERY,
-                                RING_A))),
+                new Fault(
+                        MembershipTransitions.class,
+                        "not in the table: COMMIT token lost -> gather 5",
+                        t -> t.trace
+                                .coverage()
+                                .count(new MembershipStep(
+                                        MembershipInput.TOKEN_LOST,
+                                        StateName.COMMIT,
+                                        MembershipStep.Outcome.GATHER,
+                                        GatherReason.TOKEN_LOST_IN_RECOVERY,
+                                        RING_A))),
                 new Fault(SelfDelivery.class, "never delivered its own", t -> {
                     t.install(RING_A, BOTH, P);
                     t.originate(P, frame(RING_A, 1, NODE_1));
@@ -404,8 +407,11 @@ final class CheckersTest {
                     final MemberLog log = t.further(P, FURTHER_1, RING_A);
                     HandMadeTrace.tell(id(1), FURTHER_1, RING_A, 1, log, log);
                 }),
-                new Fault(ViewAlgebra.class, "(group 1/2) was notified that", t -> t.further(P, FURTHER_1, RING_A)
-                        .received(view(Set.of(FURTHER_1), Map.of(), Map.of(FURTHER_2, ChangeReason.LEAVE)))),
+                new Fault(
+                        ViewAlgebra.class,
+                        "(group 1/2) was notified that",
+                        t -> t.further(P, FURTHER_1, RING_A)
+                                .received(view(Set.of(FURTHER_1), Map.of(), Map.of(FURTHER_2, ChangeReason.LEAVE)))),
                 new Fault(ViewSynchrony.class, "from the end: 1#1:1 and 1#1:2", t -> {
                     // Two members on one node.
                     final MemberLog one = t.further(P, FURTHER_1, RING_A);
@@ -445,9 +451,10 @@ final class CheckersTest {
                     t.further(P, FURTHER_1, RING_A, FURTHER_2)
                             .received(view(Set.of(FURTHER_1), Map.of(), Map.of(FURTHER_2, ChangeReason.LEAVE)));
                 }),
-                new Fault(TransitionalDelivered.class, "without a transitional configuration", t -> t.further(
-                                P, FURTHER_1, RING_A)
-                        .received(ring(RING_B, BOTH, BOTH))),
+                new Fault(
+                        TransitionalDelivered.class,
+                        "without a transitional configuration",
+                        t -> t.further(P, FURTHER_1, RING_A).received(ring(RING_B, BOTH, BOTH))),
                 new Fault(TransitionalDelivered.class, "1 2 move together from ring 1.4, which is true of 1", t -> {
                     t.install(RING_A, BOTH, P);
                     t.transit(RING_A, RING_B, NodeSet.of(NODE_1), P);

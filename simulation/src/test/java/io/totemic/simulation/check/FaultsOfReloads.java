@@ -23,9 +23,10 @@ final class FaultsOfReloads {
 
     static List<CheckersTest.Fault> all() {
         return List.of(
-                new CheckersTest.Fault(WholeReload.class, "but node 2 has not", t -> t.trace
-                        .reloads()
-                        .happened(P, new ReloadTrace.Reloaded(RELOAD, BOTH))),
+                new CheckersTest.Fault(
+                        WholeReload.class,
+                        "but node 2 has not",
+                        t -> t.trace.reloads().happened(P, new ReloadTrace.Reloaded(RELOAD, BOTH))),
                 new CheckersTest.Fault(WholeReload.class, "which a member had refused", t -> {
                     t.trace.reloads().happened(Q, new ReloadTrace.FileRead(RELOAD, false));
                     t.trace.reloads().happened(P, new ReloadTrace.Reloaded(RELOAD, BOTH));

@@ -35,9 +35,10 @@ final class FaultsOfVerdicts {
                     t.trace.quorum().received(P, received(RING_A, Rule.MAJORITY, 2, 1));
                     t.trace.quorum().received(Q, received(RING_A, Rule.MAJORITY, 3, 1));
                 }),
-                new CheckersTest.Fault(ExplainedVerdict.class, "the quorum is not reached, or is less", t -> t.trace
-                        .quorum()
-                        .received(P, received(RING_A, Rule.MAJORITY, 1, 1))),
+                new CheckersTest.Fault(
+                        ExplainedVerdict.class,
+                        "the quorum is not reached, or is less",
+                        t -> t.trace.quorum().received(P, received(RING_A, Rule.MAJORITY, 1, 1))),
                 new CheckersTest.Fault(
                         ExplainedVerdict.class,
                         "there is no tie, or the tie-breaker is not present",

@@ -78,8 +78,9 @@ final class DeviceFaultsTest {
                 .filter(NodeView::isQuorate)
                 .map(NodeView::members)
                 .toList();
-        if (quorate.stream().anyMatch(one -> quorate.stream()
-                .anyMatch(other -> one.and(other).isEmpty()))) {
+        if (quorate.stream()
+                .anyMatch(
+                        one -> quorate.stream().anyMatch(other -> one.and(other).isEmpty()))) {
             throw cluster.failure("two parts are quorate", null);
         }
     }

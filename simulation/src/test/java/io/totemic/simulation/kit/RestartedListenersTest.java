@@ -275,9 +275,10 @@ final class RestartedListenersTest {
                 cluster.runFor(Duration.ofSeconds(15));
             }
 
-            List.of(ofTable, ofLock).forEach(owner -> assertThat(owner.received())
-                    .extracting(event -> event.getClass().getSimpleName())
-                    .containsExactly("Granted", "Released", "Granted"));
+            List.of(ofTable, ofLock)
+                    .forEach(owner -> assertThat(owner.received())
+                            .extracting(event -> event.getClass().getSimpleName())
+                            .containsExactly("Granted", "Released", "Granted"));
         });
     }
 
@@ -287,10 +288,11 @@ final class RestartedListenersTest {
             final List<String> handled = new ArrayList<>();
             final TotemicNode node = cluster.start().awaitOneRing().totemic(1);
             final Duration pause = Duration.ofMillis(100);
-            RestartSource.withBackoff(RestartSettings.create(pause, pause, 0), () -> GroupStreams.source(
-                                    node, "orders", String.class)
-                            .mapConcat(RestartedListenersTest::valuesOf)
-                            .map(order -> order + Integer.parseInt(order)))
+            RestartSource.withBackoff(
+                            RestartSettings.create(pause, pause, 0),
+                            () -> GroupStreams.source(node, "orders", String.class)
+                                    .mapConcat(RestartedListenersTest::valuesOf)
+                                    .map(order -> order + Integer.parseInt(order)))
                     .runForeach(handled::add, systemOf(cluster));
             final Group<String> orders = join(cluster, "orders", String.class);
 

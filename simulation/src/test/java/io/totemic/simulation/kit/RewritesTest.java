@@ -94,9 +94,11 @@ final class RewritesTest {
                 (key, version) -> older.fencedBy("b", version).asMap().compute(key, (same, account) -> SIX));
         calls.put("replace", (key, version) -> view.replace(key, SIX));
         calls.put("replace expected", (key, version) -> view.replace(key, view.get(key), SIX));
-        calls.put("setValue", (key, version) -> view.entrySet().stream()
-                .filter(entry -> entry.getKey().equals(key))
-                .forEach(entry -> entry.setValue(SIX)));
+        calls.put(
+                "setValue",
+                (key, version) -> view.entrySet().stream()
+                        .filter(entry -> entry.getKey().equals(key))
+                        .forEach(entry -> entry.setValue(SIX)));
         calls.put("replaceAll", (key, version) -> view.replaceAll((same, account) -> SIX));
         return calls;
     }

@@ -39,8 +39,10 @@ final class StreamsTest {
             node.joinBytes("stream", context.getSelf())
                     .thenAccept(group -> Source.tick(Duration.ZERO, Duration.ofMillis(100), group)
                             .zip(Source.range(1, MESSAGES))
-                            .mapAsync(1, pair -> pair.first()
-                                    .multicast(new byte[] {pair.second().byteValue()}))
+                            .mapAsync(
+                                    1,
+                                    pair -> pair.first()
+                                            .multicast(new byte[] {pair.second().byteValue()}))
                             .runWith(Sink.ignore(), materializer));
             return Behaviors.receive(MemberEvent.class)
                     .onMessage(MemberEvent.Delivered.class, message -> {

@@ -69,9 +69,11 @@ final class SupervisedActorTest {
 
     @SimulatedTest(nodes = 3, seeds = 20)
     void shouldRunOnlyWhereThereIsQuorum(final SimulatedCluster cluster) {
-        cluster.spawnOnEach("worker", node -> Supervised.behavior(node, () -> worker(cluster, node))
-                .whileQuorate()
-                .create());
+        cluster.spawnOnEach(
+                "worker",
+                node -> Supervised.behavior(node, () -> worker(cluster, node))
+                        .whileQuorate()
+                        .create());
         cluster.start().awaitOneRing().runFor(SOON);
         assertThat(screen).hasSize(3).allMatch(line -> line.contains("starts"));
 
@@ -95,8 +97,9 @@ final class SupervisedActorTest {
 
     @SimulatedTest(nodes = 1, seeds = 3)
     void shouldReplaceAnActorThatDoesNotAnswer(final SimulatedCluster cluster) {
-        final PerNode<Command> workers =
-                cluster.spawnOnEach("worker", node -> Supervised.behavior(node, () -> worker(cluster, node))
+        final PerNode<Command> workers = cluster.spawnOnEach(
+                "worker",
+                node -> Supervised.behavior(node, () -> worker(cluster, node))
                         .withHeartbeat(Duration.ofSeconds(2), Duration.ofSeconds(1), AreYouWell::new)
                         .create());
         cluster.start().awaitOneRing().runFor(Duration.ofMinutes(1));
@@ -110,9 +113,9 @@ final class SupervisedActorTest {
 
     @SimulatedTest(nodes = 1, seeds = 3)
     void shouldEndWithAnActorThatStops(final SimulatedCluster cluster) {
-        final PerNode<Command> workers =
-                cluster.spawnOnEach("worker", node -> Supervised.behavior(node, () -> worker(cluster, node))
-                        .create());
+        final PerNode<Command> workers = cluster.spawnOnEach(
+                "worker",
+                node -> Supervised.behavior(node, () -> worker(cluster, node)).create());
         cluster.start().awaitOneRing().runFor(SOON);
 
         workers.tell(1, new Stop());

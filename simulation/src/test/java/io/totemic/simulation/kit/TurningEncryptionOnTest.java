@@ -65,8 +65,9 @@ final class TurningEncryptionOnTest {
         assertThat(reload(cluster.writeEncryption(cluster.all()))).isInstanceOf(ReloadResult.Made.class);
 
         expectEncrypting(cluster.runFor(MOMENT), cluster.all());
-        cluster.all().forEach(node -> assertThat(dropsOf(cluster, node.value(), FrameFault.EPOCH))
-                .isZero());
+        cluster.all()
+                .forEach(node -> assertThat(dropsOf(cluster, node.value(), FrameFault.EPOCH))
+                        .isZero());
         cluster.all().forEach(node -> cluster.act(new Action.LoadKey(node)));
         cluster.runFor(MOMENT).act(new Action.ActivateKey(NodeId.of(2), 2)).runFor(MOMENT);
         assertThat(keysOf(cluster, 3).own().activation()).isEqualTo(2);

@@ -48,13 +48,15 @@ final class UserActorsTest {
         return Behaviors.setup(context -> {
             final ActorRef<MemberEvent> listener = context.messageAdapter(MemberEvent.class, Heard::new);
             context.pipeToSelf(node.joinBytes("words", listener), Joined::new);
-            return Behaviors.withStash(100, stash -> Behaviors.receive(Object.class)
-                    .onMessage(Joined.class, joined -> stash.unstashAll(speaking(joined.group(), node, probe)))
-                    .onAnyMessage(message -> {
-                        stash.stash(message);
-                        return Behaviors.same();
-                    })
-                    .build());
+            return Behaviors.withStash(
+                    100,
+                    stash -> Behaviors.receive(Object.class)
+                            .onMessage(Joined.class, joined -> stash.unstashAll(speaking(joined.group(), node, probe)))
+                            .onAnyMessage(message -> {
+                                stash.stash(message);
+                                return Behaviors.same();
+                            })
+                            .build());
         });
     }
 

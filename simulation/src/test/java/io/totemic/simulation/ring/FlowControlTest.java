@@ -33,12 +33,14 @@ final class FlowControlTest {
      */
     @Test
     void shouldLetEverybodySendAfterManyChangesInAShortTime() {
-        final List<Run> runs = Runs.of(3, END).on(LinkConditions.ROUGH).of(seed -> churn(seed)
-                .at(at(12_000))
-                .send(1, 300, 2_000)
-                .send(2, 300, 2_000)
-                .send(3, 300, 2_000)
-                .build());
+        final List<Run> runs = Runs.of(3, END)
+                .on(LinkConditions.ROUGH)
+                .of(seed -> churn(seed)
+                        .at(at(12_000))
+                        .send(1, 300, 2_000)
+                        .send(2, 300, 2_000)
+                        .send(3, 300, 2_000)
+                        .build());
 
         for (final Run run : runs) {
             for (int node = 1; node <= 3; node++) {

@@ -35,20 +35,23 @@ final class RestartTest {
      */
     @Test
     void shouldBeANewcomerWhenTheLowestNodeIsBackAtOnce() {
-        final List<Run> runs = Runs.of(3, END).of(seed -> traffic()
-                .at(CRASHED)
-                .crash(1)
-                .after(Duration.ofMillis(100L * seed))
-                .start(1)
-                .build());
+        final List<Run> runs = Runs.of(3, END)
+                .of(seed -> traffic()
+                        .at(CRASHED)
+                        .crash(1)
+                        .after(Duration.ofMillis(100L * seed))
+                        .start(1)
+                        .build());
 
         int notifiedOfRings = 0;
         for (final Run run : runs) {
             final Trace.ProcessId back = Run.process(1, 2);
             final RingId left = lastRingBefore(run, 2, CRASHED);
-            assertThat(run.ringsOf(back)).as("seed %d", run.seed()).allSatisfy(ring -> assertThat(
-                            RingId.youngerSeq(ring.ringId().seq(), left.seq()))
-                    .isNotEqualTo(left.seq()));
+            assertThat(run.ringsOf(back))
+                    .as("seed %d", run.seed())
+                    .allSatisfy(
+                            ring -> assertThat(RingId.youngerSeq(ring.ringId().seq(), left.seq()))
+                                    .isNotEqualTo(left.seq()));
             if (!run.ringsOf(back).isEmpty()) {
                 // Its member joined the group before the node met the others.
                 notifiedOfRings++;
@@ -72,13 +75,14 @@ final class RestartTest {
      */
     @Test
     void shouldBeANewcomerWhenItHearsTheOthersFirst() {
-        final List<Run> runs = Runs.of(3, END).with("send_join", 100).of(seed -> Runs.send(
-                        Runs.startOnFastDisks(3), 3, at(3_000), END, Duration.ofMillis(50), 3)
-                .at(CRASHED)
-                .crash(1)
-                .after(Duration.ofMillis(970 + 10L * (seed % 5)))
-                .start(1)
-                .build());
+        final List<Run> runs = Runs.of(3, END)
+                .with("send_join", 100)
+                .of(seed -> Runs.send(Runs.startOnFastDisks(3), 3, at(3_000), END, Duration.ofMillis(50), 3)
+                        .at(CRASHED)
+                        .crash(1)
+                        .after(Duration.ofMillis(970 + 10L * (seed % 5)))
+                        .start(1)
+                        .build());
 
         int neverAlone = 0;
         for (final Run run : runs) {
@@ -196,10 +200,11 @@ final class RestartTest {
         for (final Run run : Runs.of(4, END).on(LinkConditions.ROUGH).of(schedule)) {
             final List<Trace.RingInstalled> of1 = run.ringsOf(1, CRASHED, at(9_000));
             final List<Trace.RingInstalled> of3 = run.ringsOf(3, CRASHED, at(9_000));
-            equal += of1.stream().anyMatch(one -> of3.stream()
-                            .anyMatch(other ->
-                                    one.ringId().seq() == other.ringId().seq()
-                                            && !one.ringId().equals(other.ringId())))
+            equal += of1.stream()
+                            .anyMatch(one -> of3.stream()
+                                    .anyMatch(other ->
+                                            one.ringId().seq() == other.ringId().seq()
+                                                    && !one.ringId().equals(other.ringId())))
                     ? 1
                     : 0;
         }

@@ -218,8 +218,9 @@ final class RetransmissionTest {
      */
     @Test
     void shouldRecoverEverythingAfterRecoveriesThatFailed() {
-        final List<Run> runs = Runs.of(4, END).on(LinkConditions.ROUGH).of(seed -> failingRecoveries(seed)
-                .build());
+        final List<Run> runs = Runs.of(4, END)
+                .on(LinkConditions.ROUGH)
+                .of(seed -> failingRecoveries(seed).build());
 
         final int failed =
                 runs.stream().mapToInt(RetransmissionTest::failedRecoveries).sum();

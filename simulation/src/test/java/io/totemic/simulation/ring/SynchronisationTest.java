@@ -39,12 +39,13 @@ final class SynchronisationTest {
      */
     @Test
     void shouldHaveNoGhostsWhenANodeDiesDuringTheSynchronisation() {
-        final List<Run> runs = Runs.of(4, END).of(seed -> newcomer(seed)
-                .start(4)
-                .after(Duration.ofMillis(5))
-                .crash(2)
-                .restore(nodes(3), nodes(1))
-                .build());
+        final List<Run> runs = Runs.of(4, END)
+                .of(seed -> newcomer(seed)
+                        .start(4)
+                        .after(Duration.ofMillis(5))
+                        .crash(2)
+                        .restore(nodes(3), nodes(1))
+                        .build());
 
         assertThat(runs.stream().filter(SynchronisationTest::hasHeardTheNewcomer))
                 .as("runs in which others had its list and had not completed")
@@ -75,13 +76,14 @@ final class SynchronisationTest {
     void shouldCompleteTheSynchronisationWhenANodeRestartsUnderLoad() {
         for (int restarted = 1; restarted <= 3; restarted++) {
             final int node = restarted;
-            final List<Run> runs = Runs.of(3, END).on(LinkConditions.ROUGH).of(seed -> Runs.traffic(
-                            3, at(3_000), END, Duration.ofMillis(20), 10)
-                    .at(STARTED)
-                    .leave(node)
-                    .after(Duration.ofMillis(30L * seed))
-                    .start(node)
-                    .build());
+            final List<Run> runs = Runs.of(3, END)
+                    .on(LinkConditions.ROUGH)
+                    .of(seed -> Runs.traffic(3, at(3_000), END, Duration.ofMillis(20), 10)
+                            .at(STARTED)
+                            .leave(node)
+                            .after(Duration.ofMillis(30L * seed))
+                            .start(node)
+                            .build());
 
             for (final Run run : runs) {
                 for (int received = 1; received <= 3; received++) {

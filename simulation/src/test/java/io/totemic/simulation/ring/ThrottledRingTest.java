@@ -106,6 +106,7 @@ final class ThrottledRingTest {
         return sleeper;
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private static void sendMuch(final SimulatedCluster cluster, final ByteGroup sender, final int messages) {
         for (int sent = 0; sent < messages; ) {
             cluster.await(sender.whenOpen(), SOON);

@@ -79,15 +79,21 @@ final class GroupStreamsTest {
     void shouldCarryAStreamThroughAGroup(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
         final Probe<Object> reported = cluster.probe(Object.class);
-        onNode(cluster, 1, (node, materializer) -> GroupStreams.source(node, "numbers", Integer.class)
-                .runForeach(reported.ref()::tell, materializer));
+        onNode(
+                cluster,
+                1,
+                (node, materializer) -> GroupStreams.source(node, "numbers", Integer.class)
+                        .runForeach(reported.ref()::tell, materializer));
         final Probe<Object> results = cluster.probe(Object.class);
-        onNode(cluster, 2, (node, materializer) -> GroupStreams.source(node, "numbers", Integer.class)
-                .toMat(Sink.ignore(), Keep.left())
-                .run(materializer)
-                .thenAccept(group -> Source.range(1, 100)
-                        .via(GroupStreams.multicast(group, SendOptions.SAFE))
-                        .runForeach(results.ref()::tell, materializer)));
+        onNode(
+                cluster,
+                2,
+                (node, materializer) -> GroupStreams.source(node, "numbers", Integer.class)
+                        .toMat(Sink.ignore(), Keep.left())
+                        .run(materializer)
+                        .thenAccept(group -> Source.range(1, 100)
+                                .via(GroupStreams.multicast(group, SendOptions.SAFE))
+                                .runForeach(results.ref()::tell, materializer)));
 
         results.await(100, SOON);
         cluster.runFor(Duration.ofSeconds(1));
@@ -118,12 +124,15 @@ final class GroupStreamsTest {
         onNode(cluster, 1, (node, materializer) -> stalled.add(stalled(node, gate, taken, materializer)));
         final List<CompletionStage<Done>> sent = new ArrayList<>();
         final int messages = 1_000;
-        onNode(cluster, 2, (node, materializer) -> GroupStreams.source(node, "numbers", Parcel.class)
-                .toMat(Sink.ignore(), Keep.left())
-                .run(materializer)
-                .thenAccept(group -> sent.add(Source.range(1, messages)
-                        .map(i -> new Parcel(i, new byte[BALLAST_BYTES]))
-                        .runWith(GroupStreams.sink(group, SendOptions.AGREED), materializer))));
+        onNode(
+                cluster,
+                2,
+                (node, materializer) -> GroupStreams.source(node, "numbers", Parcel.class)
+                        .toMat(Sink.ignore(), Keep.left())
+                        .run(materializer)
+                        .thenAccept(group -> sent.add(Source.range(1, messages)
+                                .map(i -> new Parcel(i, new byte[BALLAST_BYTES]))
+                                .runWith(GroupStreams.sink(group, SendOptions.AGREED), materializer))));
 
         cluster.runFor(Duration.ofSeconds(20));
 
@@ -153,12 +162,15 @@ final class GroupStreamsTest {
         final List<CompletionStage<Done>> stalled = new ArrayList<>();
         onNode(cluster, 1, (node, materializer) -> stalled.add(stalled(node, gate, taken, materializer)));
         final List<CompletionStage<Done>> sent = new ArrayList<>();
-        onNode(cluster, 2, (node, materializer) -> GroupStreams.source(node, "numbers", Parcel.class)
-                .toMat(Sink.ignore(), Keep.left())
-                .run(materializer)
-                .thenAccept(group -> sent.add(Source.range(1, 600)
-                        .map(i -> new Parcel(i, new byte[BALLAST_BYTES]))
-                        .runWith(GroupStreams.sink(group, SendOptions.AGREED), materializer))));
+        onNode(
+                cluster,
+                2,
+                (node, materializer) -> GroupStreams.source(node, "numbers", Parcel.class)
+                        .toMat(Sink.ignore(), Keep.left())
+                        .run(materializer)
+                        .thenAccept(group -> sent.add(Source.range(1, 600)
+                                .map(i -> new Parcel(i, new byte[BALLAST_BYTES]))
+                                .runWith(GroupStreams.sink(group, SendOptions.AGREED), materializer))));
 
         cluster.runFor(Duration.ofSeconds(75));
 
@@ -190,9 +202,11 @@ final class GroupStreamsTest {
                         })
                         .to(Sink.onComplete(done -> reported.ref().tell("completed")))
                         .run(materializer)));
-        onNode(cluster, 2, (node, materializer) -> GroupStreams.source(node, "words", String.class)
-                .take(1)
-                .runWith(Sink.ignore(), materializer));
+        onNode(
+                cluster,
+                2,
+                (node, materializer) ->
+                        GroupStreams.source(node, "words", String.class).take(1).runWith(Sink.ignore(), materializer));
 
         cluster.runFor(Duration.ofSeconds(2));
         assertThat(cluster.await(cluster.totemic(1).groups(), SOON).get("words"))

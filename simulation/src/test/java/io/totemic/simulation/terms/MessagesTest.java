@@ -251,10 +251,14 @@ final class MessagesTest {
             List.of(1, 2, 3).forEach(node -> up.put(node, entities(cluster.totemic(node), handled)));
             cluster.await(up.get(1).ask("alice", 1), MINUTE);
             final Map<Integer, CompletableFuture<Integer>> calls = new HashMap<>();
-            cluster.every(Duration.ofMillis(20), () -> up.values().forEach(accounts -> {
-                final int number = calls.size() + 2;
-                calls.put(number, accounts.ask("account " + number % 50, number).toCompletableFuture());
-            }));
+            cluster.every(
+                    Duration.ofMillis(20),
+                    () -> up.values().forEach(accounts -> {
+                        final int number = calls.size() + 2;
+                        calls.put(
+                                number,
+                                accounts.ask("account " + number % 50, number).toCompletableFuture());
+                    }));
 
             for (final int node : List.of(1, 2, 3)) {
                 cluster.runFor(Duration.ofSeconds(2));

@@ -282,8 +282,9 @@ final class ArchitectureRules {
         return noClasses()
                 .that(describe(
                         "run in the simulator",
-                        type -> SIMULATED.stream().anyMatch(module -> (type.getPackageName() + ".")
-                                        .startsWith(root + "." + module + "."))
+                        type -> SIMULATED.stream()
+                                        .anyMatch(module ->
+                                                (type.getPackageName() + ".").startsWith(root + "." + module + "."))
                                 && !type.getPackageName().startsWith(root + ".totem.link")
                                 && !type.getPackageName().startsWith(root + ".totem.loop")))
                 .should()

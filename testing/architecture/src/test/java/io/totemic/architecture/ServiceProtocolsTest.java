@@ -6,10 +6,19 @@ package io.totemic.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.domain.InstanceofCheck;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.classfile.instruction.InvokeDynamicInstruction;
+import java.lang.classfile.instruction.TypeCheckInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,8 +28,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Demands a handler for each message of the actors above the ring, since Java 17 has no exhaustive switch over types.
- * A class handles a message if it tests for the type, or names the type to a receive builder.
+ * Demands a handler for each message of the actors above the ring. The compiler cannot, because several classes share
+ * a protocol. A class handles a message if it tests for the type, switches on it, or names it to a receive builder.
  */
 final class ServiceProtocolsTest {
 
@@ -79,16 +88,32 @@ final class ServiceProtocolsTest {
 
     private static List<String> unhandled(final String service, final String protocol, final String handlers) {
         final Set<String> handled = Stream.of(handlers.split(" "))
-                .map(name -> new ClassFileImporter().importClass(load(service, name)))
-                .flatMap(handler -> Stream.concat(
-                        handler.getInstanceofChecks().stream().map(InstanceofCheck::getRawType),
-                        handler.getReferencedClassObjects().stream().map(ReferencedClassObject::getRawType)))
-                .map(JavaClass::getName)
+                .flatMap(name -> typesNamedIn(load(service, name)))
                 .collect(Collectors.toSet());
         return messagesOf(load(service, protocol))
-                .filter(message -> !handled.contains(message.getName()))
+                .filter(message -> !handled.contains(message.descriptorString()))
                 .map(Class::getSimpleName)
                 .toList();
+    }
+
+    private static Stream<String> typesNamedIn(final Class<?> handler) {
+        try (InputStream file = handler.getResourceAsStream(handler.getSimpleName() + ".class")) {
+            return ClassFile.of().parse(file.readAllBytes()).methods().stream()
+                    .flatMap(method -> method.code().stream())
+                    .flatMap(CodeModel::elementStream)
+                    .<ConstantDesc>flatMap(element -> switch (element) {
+                        case TypeCheckInstruction check
+                        when check.opcode() == Opcode.INSTANCEOF ->
+                            Stream.of(check.type().asSymbol());
+                        case ConstantInstruction constant -> Stream.of(constant.constantValue());
+                        case InvokeDynamicInstruction call -> call.bootstrapArgs().stream();
+                        default -> Stream.empty();
+                    })
+                    .filter(ClassDesc.class::isInstance)
+                    .map(type -> ((ClassDesc) type).descriptorString());
+        } catch (final IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     private static Stream<Class<?>> messagesOf(final Class<?> type) {

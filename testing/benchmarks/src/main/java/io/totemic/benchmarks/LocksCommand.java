@@ -82,8 +82,10 @@ final class LocksCommand extends LargeStateScenario {
 
     private void releaseAll() {
         final long beganNs = System.nanoTime();
-        held.stream().map(Held::release).toList().forEach(released -> released.toCompletableFuture()
-                .join());
+        held.stream()
+                .map(Held::release)
+                .toList()
+                .forEach(released -> released.toCompletableFuture().join());
         report().row("    %,.0f releases a second, all at once", locks * 1e9 / (System.nanoTime() - beganNs));
     }
 }

@@ -33,8 +33,10 @@ final class QueueLoad {
         this.value = value;
         // Handlers hold their jobs while the other queue has its turn.
         final Redelivery patient = Redelivery.DEFAULT.withAckWait(Duration.ofHours(1));
-        queues.forEach(queue -> queue.consumeAsync(SLOTS, patient, job -> awaitPermit()
-                .thenAccept(permit -> job.whenAcknowledged().thenRun(permit))));
+        queues.forEach(queue -> queue.consumeAsync(
+                SLOTS,
+                patient,
+                job -> awaitPermit().thenAccept(permit -> job.whenAcknowledged().thenRun(permit))));
     }
 
     private synchronized CompletionStage<Runnable> awaitPermit() {

@@ -110,7 +110,7 @@ final class TtlCommand extends LargeStateScenario {
         final DoubleSummaryStatistics load = new DoubleSummaryStatistics();
         for (int i = 0; !all.stream().allMatch(written -> written.goneNs.isDone()); i++) {
             ScenarioFailure.unless(System.nanoTime() < endNs, "an entry has not ended after twice its TTL");
-            final var unused = maps.get(i % NODES).put("short " + i, "", SHORT).thenRun(shortWrites::incrementAndGet);
+            final var _ = maps.get(i % NODES).put("short " + i, "", SHORT).thenRun(shortWrites::incrementAndGet);
             load.accept(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
             Thread.sleep(BETWEEN_SHORT_MS);
         }

@@ -34,7 +34,7 @@ final class WaitersCommand extends CrowdScenario {
         }
 
         private void request() {
-            final var unused = tables.get(requests++ % NODES)
+            final var _ = tables.get(requests++ % NODES)
                     .acquire(key, LockTable.Mode.EXCLUSIVE, null)
                     .thenAccept(answers::add);
         }

@@ -65,9 +65,11 @@ final class WatchersCommand extends CrowdScenario {
                         : map.watchPrefix("user " + i + "/", (key, entry) -> calls.release()))
                 .toList();
         ScenarioFailure.unless(calls.tryAcquire(watchers, 1, TimeUnit.MINUTES), "the watchers were not called");
-        final Cost cost = costOf(puts, i -> map.put("user " + (MANY + i % FEW) + "/name", "")
-                .toCompletableFuture()
-                .join());
+        final Cost cost = costOf(
+                puts,
+                i -> map.put("user " + (MANY + i % FEW) + "/name", "")
+                        .toCompletableFuture()
+                        .join());
         all.forEach(Subscription::close);
         needlessCalls.addAndGet(calls.availablePermits());
         return cost;

@@ -42,7 +42,7 @@ final class NodeLogTarget implements FuzzTarget {
         final RecordFiles files = new RecordFiles();
         files.mount(new FileDisk(Path.of(disk.pathOf("")), tasks::add));
         final RecordFiles.Turn turn = files.take(TITLE);
-        final var unused = turn.submit(file -> {
+        final var _ = turn.submit(file -> {
             turn.replace(file, new byte[] {1}, List.of());
             return null;
         });

@@ -30,9 +30,11 @@ class ModelRunTest {
     /** A misspelt constant would turn the run into another one. */
     @Test
     void shouldHaveConstantsOfItsModelInEachRun() throws IOException {
-        assertThat(ModelRun.allOf(MODELS)).isNotEmpty().allSatisfy(run -> assertThat(
-                        run.configuration(Files.readString(MODELS.resolve(run.module() + ".cfg"))))
-                .contains(run.constants().values()));
+        assertThat(ModelRun.allOf(MODELS))
+                .isNotEmpty()
+                .allSatisfy(run -> assertThat(
+                                run.configuration(Files.readString(MODELS.resolve(run.module() + ".cfg"))))
+                        .contains(run.constants().values()));
     }
 
     /** An invariant that no planted fault violates might never fail. */

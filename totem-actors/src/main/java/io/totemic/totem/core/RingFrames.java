@@ -268,6 +268,7 @@ final class RingFrames {
         return frames;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private List<RegularMessage> takeUpTo(final int confirmed, final IntUnaryOperator lacking) {
         if (delivered == queue.aru()) {
             return List.of();

@@ -238,16 +238,12 @@ public final class SyncBarrier {
     private void drainWaiting(final Effects<BarrierEffect> out) {
         while (!waiting.isEmpty() && !isAwaitingVerdict) {
             final Object next = waiting.pollFirst();
-            if (next instanceof Configuration changed) {
-                onConfiguration(changed, out);
-            } else if (next instanceof Frames frames) {
-                onFrames(frames.list(), out);
-            } else if (next instanceof ServiceEvent.GapReached gap) {
-                onGap(gap, out);
-            } else if (next instanceof Messages messages) {
-                onMessages(messages.list(), out);
-            } else {
-                notifySuspended(out);
+            switch (next) {
+                case Configuration changed -> onConfiguration(changed, out);
+                case Frames frames -> onFrames(frames.list(), out);
+                case ServiceEvent.GapReached gap -> onGap(gap, out);
+                case Messages messages -> onMessages(messages.list(), out);
+                default -> notifySuspended(out);
             }
         }
     }

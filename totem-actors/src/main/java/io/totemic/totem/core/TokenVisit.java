@@ -247,6 +247,7 @@ final class TokenVisit {
      * Numbers at most {@code allowed} of the {@code backlog} frames; {@code sentFrames} have already been sent in this
      * visit.
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private List<RegularMessage> originate(final int allowed, final int backlog, final int sentFrames) {
         if (backlog == 0 || allowed <= 0 || ring.awaitingInstall != null || !hasAnyCapacity()) {
             return List.of();

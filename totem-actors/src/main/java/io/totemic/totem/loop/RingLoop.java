@@ -409,6 +409,7 @@ public final class RingLoop extends AbstractExecutorService implements RingTime,
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     private void endTurn(final LoopDuty turned, final int polled, final int ran) {
         if (turned != null && turned == duty) {
             final long dataFrames = turned.dataFrames();

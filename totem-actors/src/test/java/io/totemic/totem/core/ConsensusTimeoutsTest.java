@@ -153,15 +153,14 @@ class ConsensusTimeoutsTest {
         one.onFrames(List.of(frames), out);
         final List<String> steps = new ArrayList<>();
         out.drainTo(effect -> {
-            if (effect instanceof BarrierEffect.LimitLease limit) {
-                steps.add("limit " + limit.limitNs());
-            } else if (effect instanceof BarrierEffect.ReportConsensusTold told) {
-                steps.add("told " + told.consensusNs());
-            } else if (effect instanceof BarrierEffect.Submit submit) {
-                submitted = submit.message();
-                steps.add("submit");
-            } else {
-                steps.add(effect instanceof BarrierEffect.Notify ? "notify" : "synchronised");
+            switch (effect) {
+                case BarrierEffect.LimitLease limit -> steps.add("limit " + limit.limitNs());
+                case BarrierEffect.ReportConsensusTold told -> steps.add("told " + told.consensusNs());
+                case BarrierEffect.Submit submit -> {
+                    submitted = submit.message();
+                    steps.add("submit");
+                }
+                default -> steps.add(effect instanceof BarrierEffect.Notify ? "notify" : "synchronised");
             }
         });
         return steps;

@@ -84,6 +84,7 @@ final class KeptTokenTest {
 
     /** The sender was not slow; the visit was over. */
     @Test
+    @SuppressWarnings("JUnitMethodInvoked") // it repeats that test in another situation
     void shouldKeepTheTokenAgainInTheNextVisitAfterTheLongestTime() {
         shouldPassTheTokenOnWhenItHasKeptItForTheLongestTime();
         seq = two.sent().seq();

@@ -407,28 +407,30 @@ class SyncBarrierTest {
     }
 
     private static String describe(final ServiceEvent event) {
-        if (event instanceof ServiceEvent.ConfigurationChanged changed) {
-            return changed.configuration() instanceof RegularConfiguration regular
-                    ? "regular " + regular.ringId()
-                    : "transitional " + ((TransitionalConfiguration) changed.configuration()).ringId();
-        } else if (event instanceof ServiceEvent.MessagesDelivered delivered) {
-            return delivered.messages().stream()
-                    .map(message -> new String(message.body(), StandardCharsets.UTF_8))
-                    .collect(Collectors.joining(" "));
-        } else if (event instanceof ServiceEvent.VerdictChanged changed) {
-            return "now " + changed.verdict().state();
-        } else if (event instanceof ServiceEvent.DeliverySuspended) {
-            return "suspended";
-        } else if (event instanceof ServiceEvent.Synchronised synchronised) {
-            final String contributions = synchronised.contributions().entrySet().stream()
-                    .map(entry -> entry.getKey() + "=" + new String(entry.getValue(), StandardCharsets.UTF_8))
-                    .collect(Collectors.joining(" "));
-            return "synchronised " + synchronised.configuration().ringId() + " with " + synchronised.transitionalSet()
-                    + ": " + contributions
-                    + (synchronised.verdict() == null
-                            ? ""
-                            : " " + synchronised.verdict().state());
-        }
-        return "suspended";
+        return switch (event) {
+            case ServiceEvent.ConfigurationChanged changed ->
+                changed.configuration() instanceof RegularConfiguration regular
+                        ? "regular " + regular.ringId()
+                        : "transitional " + ((TransitionalConfiguration) changed.configuration()).ringId();
+            case ServiceEvent.MessagesDelivered delivered ->
+                delivered.messages().stream()
+                        .map(message -> new String(message.body(), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining(" "));
+            case ServiceEvent.VerdictChanged changed ->
+                "now " + changed.verdict().state();
+            case ServiceEvent.DeliverySuspended _ -> "suspended";
+            case ServiceEvent.Synchronised synchronised -> {
+                final String contributions = synchronised.contributions().entrySet().stream()
+                        .map(entry -> entry.getKey() + "=" + new String(entry.getValue(), StandardCharsets.UTF_8))
+                        .collect(Collectors.joining(" "));
+                yield "synchronised " + synchronised.configuration().ringId() + " with "
+                        + synchronised.transitionalSet()
+                        + ": " + contributions
+                        + (synchronised.verdict() == null
+                                ? ""
+                                : " " + synchronised.verdict().state());
+            }
+            default -> "suspended";
+        };
     }
 }

@@ -67,8 +67,8 @@ class RekeyingActorTest {
             new KeyRing(SELF.value(), List.of(OLD), CipherSuite.AES_256_GCM, CryptoModel.JDK, 2_000);
     private final List<String> stored = new ArrayList<>();
     private final List<NodeSet> closed = new ArrayList<>();
-    private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(
-            RekeyingActor.create(SELF, NodeSet.of(SELF, PEER), ring, KeyState.NONE, publisher(), new KeyStore() {
+    private final BehaviorTestKit<ProtocolMessage> actor = BehaviorTestKit.create(RekeyingActor.create(
+            SELF, NodeSet.of(SELF, PEER), ring, KeyState.NONE, publisher(), new KeyStore() {
                 @Override
                 public void store(final KeyState state) {
                     stored.add("activation " + state.activation() + " of " + ClusterKey.idText(state.active()));

@@ -447,8 +447,9 @@ final class RingLoopTest {
                     .set(dueNs);
         });
         awaitTrue(() -> !lateNs.isEmpty());
-        assertThat(duty.waitsNs).isNotEmpty().allSatisfy(waitNs -> assertThat(waitNs)
-                .isLessThanOrEqualTo(RingLoopSettings.DEFAULT.maxSleepNs()));
+        assertThat(duty.waitsNs)
+                .isNotEmpty()
+                .allSatisfy(waitNs -> assertThat(waitNs).isLessThanOrEqualTo(RingLoopSettings.DEFAULT.maxSleepNs()));
         assertThat(lateNs.get(0)).isNotNegative();
     }
 

@@ -120,17 +120,20 @@ final class ShopApplicationTest {
 
     private void sellOnAllInstances() {
         // Each order is sent twice, to different instances.
-        IntStream.range(0, 2 * ORDERS).parallel().forEach(number -> assertThat(
-                        call(1 + number % CLIENT, "PUT", "/orders/" + number / 2 + "?item=tea")
+        IntStream.range(0, 2 * ORDERS)
+                .parallel()
+                .forEach(number -> assertThat(call(1 + number % CLIENT, "PUT", "/orders/" + number / 2 + "?item=tea")
                                 .statusCode())
-                .isEqualTo(200));
+                        .isEqualTo(200));
 
         assertThat(number("SELECT 1000000 - pieces FROM stock")).isEqualTo(ORDERS);
         await("each order has its mail", () -> number("SELECT count(*) FROM mails") == ORDERS);
         await("a report has them all", () -> number("SELECT coalesce(max(orders), 0) FROM reports") == ORDERS);
-        await("all have heard of an order", () -> running.keySet().stream()
-                .allMatch(instance ->
-                        call(instance, "GET", "/latest-order").body().contains("tea")));
+        await(
+                "all have heard of an order",
+                () -> running.keySet().stream()
+                        .allMatch(instance ->
+                                call(instance, "GET", "/latest-order").body().contains("tea")));
     }
 
     private void refuseAFormerHolder() {
@@ -188,8 +191,10 @@ final class ShopApplicationTest {
     }
 
     private void awaitReadyWithOneLeader() {
-        await("all are ready", () -> running.keySet().stream()
-                .allMatch(node -> call(node, "GET", READINESS).statusCode() == 200));
+        await(
+                "all are ready",
+                () -> running.keySet().stream()
+                        .allMatch(node -> call(node, "GET", READINESS).statusCode() == 200));
         await("one leads", () -> leaders().size() == 1);
     }
 

@@ -19,7 +19,7 @@ public final class Niceness {
     /** Makes the thread at least this nice, which needs no privilege. */
     public static void raiseTo(final int thread, final int nice) {
         if (of(thread) < nice) {
-            final int unused = LibC.setpriority(LibC.PRIO_PROCESS, thread, Math.min(NICEST, nice));
+            final var _ = LibC.setpriority(LibC.PRIO_PROCESS, thread, Math.min(NICEST, nice));
         }
     }
 }

@@ -46,6 +46,7 @@ public final class Poller implements AutoCloseable {
     }
 
     /** Stops watching the descriptor. Must be called before it is closed. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     public void forget(final Descriptor descriptor) {
         watched.removeIf(each -> each.descriptor == descriptor);
         writeEntries();

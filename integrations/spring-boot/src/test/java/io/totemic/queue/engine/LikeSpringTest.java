@@ -136,9 +136,12 @@ final class LikeSpringTest {
         final LocalDateTime day =
                 (isDueForUs ? ours : expected.orElseThrow()).toLocalDate().atStartOfDay();
         final CronExpression daily = CronExpression.parse("0 0 0 " + expression.split(" ", 4)[3]);
-        final Stream<Boolean> answers = IntStream.rangeClosed(0, 40).mapToObj(daysBefore -> Stream.iterate(
-                        day.minusDays(daysBefore).minusSeconds(1), at -> at != null && !at.isAfter(day), daily::next)
-                .anyMatch(day::equals));
+        final Stream<Boolean> answers = IntStream.rangeClosed(0, 40)
+                .mapToObj(daysBefore -> Stream.iterate(
+                                day.minusDays(daysBefore).minusSeconds(1),
+                                at -> at != null && !at.isAfter(day),
+                                daily::next)
+                        .anyMatch(day::equals));
         assertThat(answers).as(story).contains(isDueForUs);
         assertThat(expected.map(ZonedDateTime::toLocalDate)).as(story).isNotEqualTo(Optional.of(ours.toLocalDate()));
         count("Spring contradicts itself");
@@ -191,12 +194,11 @@ final class LikeSpringTest {
         final int first = random.nextInt(min, max + 1);
         // A few ranges run backwards, or beyond their field.
         final int last = random.nextInt(20) == 0 ? random.nextInt(min, max + 2) : random.nextInt(first, max + 1);
-        final String range =
-                switch (random.nextInt(3)) {
-                    case 0 -> "*";
-                    case 1 -> spelled(first, names);
-                    default -> spelled(first, names) + "-" + spelled(last, names);
-                };
+        final String range = switch (random.nextInt(3)) {
+            case 0 -> "*";
+            case 1 -> spelled(first, names);
+            default -> spelled(first, names) + "-" + spelled(last, names);
+        };
         return random.nextInt(4) == 0 ? range + "/" + random.nextInt(1, max + 3) : range;
     }
 

@@ -28,12 +28,13 @@ final class TermsProperties {
     @Property(seed = "1")
     void shouldReadOnlyTimesFromAnyBytes(@ForAll final byte[] bytes) {
         assertThat(Terms.votesOf(bytes).length).isLessThanOrEqualTo(bytes.length);
-        Terms.of(bytes).ifPresent(terms -> assertThat(List.of(
-                        terms.silenceNs(),
-                        terms.patienceNs(),
-                        terms.noticeNs(),
-                        terms.forgottenNs(),
-                        terms.takeoverNs()))
-                .allMatch(ns -> ns >= 0 && ns <= Pulse.TIME_MAX_NS));
+        Terms.of(bytes)
+                .ifPresent(terms -> assertThat(List.of(
+                                terms.silenceNs(),
+                                terms.patienceNs(),
+                                terms.noticeNs(),
+                                terms.forgottenNs(),
+                                terms.takeoverNs()))
+                        .allMatch(ns -> ns >= 0 && ns <= Pulse.TIME_MAX_NS));
     }
 }

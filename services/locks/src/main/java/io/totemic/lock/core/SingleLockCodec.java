@@ -26,10 +26,11 @@ public final class SingleLockCodec {
                         2 * Long.BYTES + queue.line().size() * OWNER_BYTES)
                 .putLong(queue.token().life())
                 .putLong(queue.token().index());
-        queue.line().stream().map(Wish::owner).forEach(owner -> buffer.putInt(
-                        owner.replica().node().value())
-                .putInt(owner.replica().number())
-                .putLong(owner.requestNumber()));
+        queue.line().stream()
+                .map(Wish::owner)
+                .forEach(owner -> buffer.putInt(owner.replica().node().value())
+                        .putInt(owner.replica().number())
+                        .putLong(owner.requestNumber()));
         return buffer.array();
     }
 

@@ -200,7 +200,7 @@ final class LockReplica<S, C, R> {
         final WritesOver<S, R> signal = new WritesOver<>(open, step);
         awaited.add(signal);
         later.accept(signal, WRITES_OVER_WITHIN);
-        final var unused = over.thenRun(() -> toSelf.accept(signal));
+        final var _ = over.thenRun(() -> toSelf.accept(signal));
     }
 
     /** Others may be granted the locks, so no release waits any longer. */

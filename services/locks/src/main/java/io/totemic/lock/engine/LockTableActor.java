@@ -194,46 +194,27 @@ final class LockTableActor extends AbstractBehavior<Command> implements TableEff
     }
 
     private Behavior<Command> onMessage(final Command message) {
-        if (message instanceof Acquire acquire) {
-            ofActors.onAcquire(acquire);
-        } else if (message instanceof Release release) {
-            ofActors.onRelease(release);
-        } else if (message instanceof Answered answered) {
-            onAnswered(answered);
-        } else if (message instanceof ForReplica wrapped) {
-            replica.on(wrapped.signal());
-        } else if (message instanceof TableSignal.Timeout timeout) {
-            requestTimers.onTimeout(timeout);
-        } else if (message instanceof AnswerDue due) {
-            requestTimers.onAnswerDue(due.requestNumber());
-        } else if (message instanceof TableSignal.Downgrade downgrade) {
-            ofCallers.onDowngrade(downgrade.caller());
-        } else if (message instanceof PatienceOver over) {
-            requests.onPatienceOver(over.requestNumber(), effects);
-        } else if (message instanceof OwnerEnded ended) {
-            ofActors.onEnded(ended.owner());
-        } else if (message instanceof Compare) {
-            requests.comparePostponed(effects);
-        } else if (message instanceof TableSignal.LookAtThreads) {
-            ofCallers.lookAtThreads();
-        } else if (message instanceof GetState get) {
-            get.replyTo().tell(status.stateOf(get.key()));
-        } else if (message instanceof TableSignal.CallState get) {
-            get.client().accept(status.stateOf(get.key()));
-        } else if (message instanceof Call call) {
-            ofCallers.onCall(call);
-        } else if (message instanceof TableSignal.OfGuest request) {
-            guests.onRequest(request);
-        } else if (message instanceof TableSignal.Listed listed) {
-            guests.onListed(listed.visit());
-        } else if (message instanceof TableSignal.Publish publish) {
-            ofCallers.onPublish(publish.caller(), publish.value());
-        } else if (message instanceof TableSignal.CallLeader call) {
-            status.tellLeader(call.client());
-        } else if (message instanceof Withdraw withdrawn) {
-            ofCallers.onWithdraw(withdrawn.caller());
-        } else {
-            onLifeCycle(message);
+        switch (message) {
+            case Acquire acquire -> ofActors.onAcquire(acquire);
+            case Release release -> ofActors.onRelease(release);
+            case Answered answered -> onAnswered(answered);
+            case ForReplica wrapped -> replica.on(wrapped.signal());
+            case TableSignal.Timeout timeout -> requestTimers.onTimeout(timeout);
+            case AnswerDue due -> requestTimers.onAnswerDue(due.requestNumber());
+            case TableSignal.Downgrade downgrade -> ofCallers.onDowngrade(downgrade.caller());
+            case PatienceOver over -> requests.onPatienceOver(over.requestNumber(), effects);
+            case OwnerEnded ended -> ofActors.onEnded(ended.owner());
+            case Compare _ -> requests.comparePostponed(effects);
+            case TableSignal.LookAtThreads _ -> ofCallers.lookAtThreads();
+            case GetState get -> get.replyTo().tell(status.stateOf(get.key()));
+            case TableSignal.CallState get -> get.client().accept(status.stateOf(get.key()));
+            case Call call -> ofCallers.onCall(call);
+            case TableSignal.OfGuest request -> guests.onRequest(request);
+            case TableSignal.Listed listed -> guests.onListed(listed.visit());
+            case TableSignal.Publish publish -> ofCallers.onPublish(publish.caller(), publish.value());
+            case TableSignal.CallLeader call -> status.tellLeader(call.client());
+            case Withdraw withdrawn -> ofCallers.onWithdraw(withdrawn.caller());
+            default -> onLifeCycle(message);
         }
         if (watch.standing() == RingWatch.Standing.IN_FORCE) {
             guests.admit(() -> tenure.isInForce());

@@ -173,19 +173,18 @@ final class LockTableMachine implements GrantingMachine, HostingMachine<TableSta
         note(state, place);
         final Owner owner = new Owner(sender, change.requestNumber);
 
-        final Changed changed =
-                switch (change.kind) {
-                    case SHARE -> state.acquire(change.key, owner, true, true, place);
-                    case SHARE_IF_FREE -> state.acquire(change.key, owner, true, false, place);
-                    case TAKE -> state.acquire(change.key, owner, false, true, place);
-                    case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
-                    case RELEASE -> state.release(change.key, owner, place);
-                    case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
-                    case PUBLISH -> state.publish(change.key, owner, change.until, change.value, place);
-                    case DOUBT -> state.doubt(change.key, owner, place);
-                    case VOUCH -> state.vouch(change.key, owner, change.until, place);
-                    case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
-                };
+        final Changed changed = switch (change.kind) {
+            case SHARE -> state.acquire(change.key, owner, true, true, place);
+            case SHARE_IF_FREE -> state.acquire(change.key, owner, true, false, place);
+            case TAKE -> state.acquire(change.key, owner, false, true, place);
+            case TAKE_IF_FREE -> state.acquire(change.key, owner, false, false, place);
+            case RELEASE -> state.release(change.key, owner, place);
+            case DOWNGRADE -> state.downgrade(change.key, owner, change.until, place);
+            case PUBLISH -> state.publish(change.key, owner, change.until, change.value, place);
+            case DOUBT -> state.doubt(change.key, owner, place);
+            case VOUCH -> state.vouch(change.key, owner, change.until, place);
+            case SETTLE -> new Changed(state.settle(change.until, place), Outcome.GONE);
+        };
         return new Applied<>(changed.state(), changed.outcome());
     }
 

@@ -61,7 +61,7 @@ public final class ProxyLock {
                         .orElse(call);
         attempt = table.acquireUnlimited(
                 table.sender(key, mode, timeout, TableSignal.Origin.CLIENT, request::set, message));
-        final var unused = attempt.thenRun(() -> {
+        final var _ = attempt.thenRun(() -> {
             holder().ifPresent(holder -> holder.onChange(onChange));
             onChange.run();
         });

@@ -33,12 +33,11 @@ final class SingleLockMachine implements GrantingMachine, InspectableMachine<Tab
     static final PayloadCodec<Change> CHANGES = new PayloadCodec<>() {
         @Override
         public byte[] encode(final Change change) {
-            final byte kind =
-                    switch (change.kind()) {
-                        case TAKE -> TAKE;
-                        case RELEASE -> RELEASE;
-                        default -> throw new IllegalArgumentException("the lock of a singleton has no " + change);
-                    };
+            final byte kind = switch (change.kind()) {
+                case TAKE -> TAKE;
+                case RELEASE -> RELEASE;
+                default -> throw new IllegalArgumentException("the lock of a singleton has no " + change);
+            };
             return ByteBuffer.allocate(1 + Long.BYTES)
                     .put(kind)
                     .putLong(change.requestNumber())

@@ -140,7 +140,7 @@ public final class TableCalls implements LockEngine.Table, OpenState {
             caller.onChange(onChange);
             request.set(caller);
         });
-        final var unused = acquireUnlimited(sender).thenAccept(attempt -> {
+        final var _ = acquireUnlimited(sender).thenAccept(attempt -> {
             if (attempt instanceof Locks.NotHeld refused) {
                 onRefused.accept(refused);
             }

@@ -248,8 +248,10 @@ public final class MapState implements MapContent, Timed {
             final Function<Bytes, Optional<Bytes>> firstFrom = least -> Stream.concat(
                             entries.firstWrittenAfter(place, least).stream(), Stream.ofNullable(removed.ceiling(least)))
                     .min(Comparator.naturalOrder());
-            return Stream.iterate(firstFrom.apply(from), Optional::isPresent, key -> key.map(Bytes::next)
-                            .flatMap(firstFrom))
+            return Stream.iterate(
+                            firstFrom.apply(from),
+                            Optional::isPresent,
+                            key -> key.map(Bytes::next).flatMap(firstFrom))
                     .map(Optional::orElseThrow);
         });
     }
@@ -344,18 +346,16 @@ public final class MapState implements MapContent, Timed {
         final Stored before = slot.value();
         final long endsAtTick = change.ticks() == Change.FOR_EVER ? Stored.NEVER : tick + change.ticks() + 1;
         final GroupMember owner = change.isOwned() ? writer : null;
-        final Stored after =
-                switch (change.action()) {
-                    case PUT -> new Stored(change.value(), version, endsAtTick, owner);
-                    case PUT_KEEPING_LIFETIME, ADD ->
-                        before == null
-                                ? new Stored(change.value(), version, endsAtTick, owner)
-                                : new Stored(change.value(), version, before.endsAtTick(), before.owner());
-                    case REMOVE -> null;
-                    case TOUCH ->
-                        before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
-                    case CHECK -> before;
-                };
+        final Stored after = switch (change.action()) {
+            case PUT -> new Stored(change.value(), version, endsAtTick, owner);
+            case PUT_KEEPING_LIFETIME, ADD ->
+                before == null
+                        ? new Stored(change.value(), version, endsAtTick, owner)
+                        : new Stored(change.value(), version, before.endsAtTick(), before.owner());
+            case REMOVE -> null;
+            case TOUCH -> before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
+            case CHECK -> before;
+        };
         return change.action() == Change.Action.CHECK ? this : replace(slot, after, isCanonical, version);
     }
 

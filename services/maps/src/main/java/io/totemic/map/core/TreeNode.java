@@ -136,6 +136,7 @@ final class TreeNode {
     }
 
     /** This node with another child, which is split or joined with a neighbour if its width demands that. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     TreeNode withChild(final int index, final TreeNode child) {
         if (child.keys.length < WIDTH_MIN) {
             final TreeNode joined = index == 0 ? child.join(children[1]) : children[index - 1].join(child);

@@ -288,6 +288,7 @@ final class Listeners<K, V> {
         concernedBy(now).forEach(listener -> listener.refresh.request());
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private synchronized Collection<Listener> concernedBy(final Snapshot<K, V> now) {
         final boolean wasServing = latest.isServing();
         final Snapshot<K, V> last = lastServing;
@@ -332,6 +333,7 @@ final class Listeners<K, V> {
         return concerned;
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private List<OfPrefix> withPrefixOf(final Bytes key, final Snapshot<K, V> map) {
         final Optional<String> text =
                 byPrefix.isEmpty() ? Optional.empty() : map.codec().textAt(key);

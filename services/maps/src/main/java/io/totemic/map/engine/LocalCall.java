@@ -134,7 +134,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
                         interest,
                         new KeyFunction<>(function, Optional.of(steps::add), new LocalCaller<>(call))));
         final Reply<T> reply = sent.reply;
-        final var unused = reply.whenComplete((result, failure) -> steps.add(() -> {}));
+        final var _ = reply.whenComplete((result, failure) -> steps.add(() -> {}));
         try {
             while (!reply.isDone() && !deadline.isOver()) {
                 final Runnable step = steps.poll(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
@@ -153,7 +153,7 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
             final long bytes, final BiFunction<PendingCalls.Call<T>, Reply<?>, MapSignal<K, V>> message) {
         final Sent<T> sent = send(bytes, Reason.UNKNOWN, message);
         write.map(PendingWrite::request).ifPresent(request -> {
-            final var unused = sent.reply.whenComplete((result, failure) -> request.end());
+            final var _ = sent.reply.whenComplete((result, failure) -> request.end());
         });
         return sent;
     }

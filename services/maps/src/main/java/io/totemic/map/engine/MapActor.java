@@ -287,8 +287,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof MapSignal.ForgetDue<K, V>) {
             remembered.onDue();
         } else if (message instanceof MapSignal.Evict<K, V> evict) {
-            readInOrder(
-                    reply -> evict.client().accept(reply instanceof Snapshot<K, V> map && evict(evict.session(), map)));
+            readInOrder(reply ->
+                    evict.client().accept(reply instanceof Snapshot<K, V> map && evict(evict.session(), map)));
         } else if (message instanceof MapSignal.CallLimit<K, V> call) {
             begin(call.interest(), storeLimit(call));
         } else if (message instanceof Close<K, V>) {
@@ -392,11 +392,13 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private Runnable storeLimit(final MapSignal.CallLimit<K, V> call) {
-        final long number = replica.add(new LimitRequest<>(call.bytes(), answer -> call.client()
-                .accept(
-                        answer instanceof Done<MapResult>
-                                ? Optional.empty()
-                                : Optional.of(Refusals.of(answer, role)))));
+        final long number = replica.add(new LimitRequest<>(
+                call.bytes(),
+                answer -> call.client()
+                        .accept(
+                                answer instanceof Done<MapResult>
+                                        ? Optional.empty()
+                                        : Optional.of(Refusals.of(answer, role)))));
         return () -> replica.expire(number);
     }
 

@@ -151,8 +151,10 @@ final class MapRequests implements ClientRequests {
         final OptionalLong writer =
                 writtenInBatch.containsKey(map) ? OptionalLong.of(writtenInBatch.get(map)) : OptionalLong.empty();
         if (call instanceof MapCall.Scan scan) {
-            return scans.resume(scan).map(CompletableFuture::completedStage).orElseGet(() -> map.read(writer, interest)
-                    .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
+            return scans.resume(scan)
+                    .map(CompletableFuture::completedStage)
+                    .orElseGet(() -> map.read(writer, interest)
+                            .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
         }
         final CompletionStage<Snapshot<?, ?>> read = call instanceof MapCall.Reserve reserve
                 ? map.reserve(session, reserve.key().bytes(), reserve.turnMs(), interest)

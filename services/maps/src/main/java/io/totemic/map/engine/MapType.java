@@ -46,9 +46,16 @@ public final class MapType implements StateType, MapEngine {
     @Override
     public <K, V> Behavior<Command<K, V>> create(
             final TotemicNode node, final String name, final Choices<K, V> choices) {
-        return MapActor.create(node, name, choices, Optional.empty(), () -> NodeServices.of(node)
-                .openStates()
-                .reserve(MapStore.KIND.groupOf(name), choices.replication().isDurable()));
+        return MapActor.create(
+                node,
+                name,
+                choices,
+                Optional.empty(),
+                () -> NodeServices.of(node)
+                        .openStates()
+                        .reserve(
+                                MapStore.KIND.groupOf(name),
+                                choices.replication().isDurable()));
     }
 
     /** The methods of a map for an actor of {@link #create}, so that histories can call one replica in both ways. */

@@ -98,7 +98,7 @@ final class ProxyMap {
                                 interest,
                                 guest,
                                 outcome -> call.answer(outcome::orThrow))));
-        final var unused = reply.whenComplete((result, failure) -> write.ifPresent(PendingWrite::end));
+        final var _ = reply.whenComplete((result, failure) -> write.ifPresent(PendingWrite::end));
         return reply;
     }
 

@@ -44,15 +44,14 @@ public record StoredJob(
     public record Holder(ConsumerId consumer, Place token, long readyRank) {}
 
     public StoredJob {
-        final boolean hasItsDetail =
-                switch (phase) {
-                    case HELD_BACK -> detail instanceof Detail.Patience;
-                    case ORPHANED -> detail instanceof Detail.Awaited;
-                    case FOLLOWING -> detail instanceof Detail.Later;
-                    case UNDATED, EXPIRING -> detail instanceof Detail.Death;
-                    case DEAD -> detail == null || detail instanceof Detail.Death;
-                    default -> detail == null;
-                };
+        final boolean hasItsDetail = switch (phase) {
+            case HELD_BACK -> detail instanceof Detail.Patience;
+            case ORPHANED -> detail instanceof Detail.Awaited;
+            case FOLLOWING -> detail instanceof Detail.Later;
+            case UNDATED, EXPIRING -> detail instanceof Detail.Death;
+            case DEAD -> detail == null || detail instanceof Detail.Death;
+            default -> detail == null;
+        };
         if ((phase == Phase.CLAIMED) != (holder != null)
                 || !hasItsDetail
                 || (repetition == null && (phase == Phase.STARTING || phase == Phase.UNPLANNED))) {
@@ -91,14 +90,13 @@ public record StoredJob(
 
     /** The nearest job that the first edition can hold. A follower becomes a job of its own, so that none is lost. */
     public StoredJob inFirstEdition() {
-        final Phase known =
-                switch (phase) {
-                    case HELD_BACK -> Phase.READY;
-                    case ORPHANED -> Phase.DELAYED;
-                    case FOLLOWING -> ((Detail.Later) detail).phase();
-                    case UNDATED, EXPIRING -> Phase.DEAD;
-                    default -> phase;
-                };
+        final Phase known = switch (phase) {
+            case HELD_BACK -> Phase.READY;
+            case ORPHANED -> Phase.DELAYED;
+            case FOLLOWING -> ((Detail.Later) detail).phase();
+            case UNDATED, EXPIRING -> Phase.DEAD;
+            default -> phase;
+        };
         final Repetition plain =
                 repetition == null ? null : new Repetition(repetition.schedule(), repetition.coveredMs());
         return new StoredJob(

@@ -116,41 +116,53 @@ final class QueueCodecs {
     }
 
     private static void writeCommand(final QueueCommand command, final DataOutputStream out) throws IOException {
-        if (command instanceof QueueCommand.Put put) {
-            out.write(PUT);
-            writePut(put, out);
-        } else if (command instanceof QueueCommand.PutOverDead over) {
-            out.write(PUT_OVER_DEAD);
-            writePut(over.put(), out);
-        } else if (command instanceof QueueCommand.Cancel cancel) {
-            out.write(CANCEL);
-            out.writeUTF(cancel.id());
-        } else if (command instanceof QueueCommand.Retry retry) {
-            out.write(RETRY);
-            out.writeUTF(retry.id());
-        } else if (command instanceof QueueCommand.Offer offer) {
-            out.write(OFFER);
-            writeOffer(offer, out);
-        } else if (command instanceof QueueCommand.Withdraw withdraw) {
-            out.write(WITHDRAW);
-            out.writeLong(withdraw.consumer());
-        } else if (command instanceof QueueCommand.Settle settle) {
-            out.write(SETTLE);
-            writeSettle(settle.settlements(), out);
-        } else if (command instanceof QueueCommand.Extend extend) {
-            out.write(EXTEND);
-            writeClaim(extend.claim(), out);
-            out.writeInt(extend.ticks());
-        } else if (command instanceof QueueCommand.ReportClock report) {
-            out.write(CLOCK);
-            out.writeLong(report.nowMs());
-            out.writeInt(report.majority());
-        } else if (command instanceof QueueCommand.Plan plan) {
-            out.write(PLAN);
-            writeList(plan.occurrences(), QueueCodecs::writeOccurrence, out);
-        } else {
-            out.write(TICK);
-            out.writeLong(((QueueCommand.Tick) command).number());
+        switch (command) {
+            case QueueCommand.Put put -> {
+                out.write(PUT);
+                writePut(put, out);
+            }
+            case QueueCommand.PutOverDead over -> {
+                out.write(PUT_OVER_DEAD);
+                writePut(over.put(), out);
+            }
+            case QueueCommand.Cancel cancel -> {
+                out.write(CANCEL);
+                out.writeUTF(cancel.id());
+            }
+            case QueueCommand.Retry retry -> {
+                out.write(RETRY);
+                out.writeUTF(retry.id());
+            }
+            case QueueCommand.Offer offer -> {
+                out.write(OFFER);
+                writeOffer(offer, out);
+            }
+            case QueueCommand.Withdraw withdraw -> {
+                out.write(WITHDRAW);
+                out.writeLong(withdraw.consumer());
+            }
+            case QueueCommand.Settle settle -> {
+                out.write(SETTLE);
+                writeSettle(settle.settlements(), out);
+            }
+            case QueueCommand.Extend extend -> {
+                out.write(EXTEND);
+                writeClaim(extend.claim(), out);
+                out.writeInt(extend.ticks());
+            }
+            case QueueCommand.ReportClock report -> {
+                out.write(CLOCK);
+                out.writeLong(report.nowMs());
+                out.writeInt(report.majority());
+            }
+            case QueueCommand.Plan plan -> {
+                out.write(PLAN);
+                writeList(plan.occurrences(), QueueCodecs::writeOccurrence, out);
+            }
+            default -> {
+                out.write(TICK);
+                out.writeLong(((QueueCommand.Tick) command).number());
+            }
         }
     }
 
@@ -293,21 +305,26 @@ final class QueueCodecs {
     }
 
     private static void writeResult(final QueueResult result, final DataOutputStream out) throws IOException {
-        if (result instanceof QueueResult.Added added) {
-            out.write(ADDED);
-            writePlace(added.place(), out);
-            if (added.found() != Submission.ADDED) {
-                out.write(FOUND.indexOf(added.found()));
+        switch (result) {
+            case QueueResult.Added added -> {
+                out.write(ADDED);
+                writePlace(added.place(), out);
+                if (added.found() != Submission.ADDED) {
+                    out.write(FOUND.indexOf(added.found()));
+                }
             }
-        } else if (result instanceof QueueResult.Taken taken) {
-            writeResult(QueueResult.of(false), out);
-            out.write(FOUND.indexOf(taken.found()));
-        } else if (result instanceof QueueResult.Full full) {
-            out.write(FULL);
-            out.writeLong(full.bytes());
-        } else {
-            out.write(ACCEPTED);
-            writeList(((QueueResult.Accepted) result).each(), (item, to) -> to.writeBoolean(item), out);
+            case QueueResult.Taken taken -> {
+                writeResult(QueueResult.of(false), out);
+                out.write(FOUND.indexOf(taken.found()));
+            }
+            case QueueResult.Full full -> {
+                out.write(FULL);
+                out.writeLong(full.bytes());
+            }
+            default -> {
+                out.write(ACCEPTED);
+                writeList(((QueueResult.Accepted) result).each(), (item, to) -> to.writeBoolean(item), out);
+            }
         }
     }
 

@@ -185,7 +185,7 @@ final class QueueRequests implements ClientRequests {
         final CompletableFuture<Boolean> effect = call instanceof ConsumerCall.EndJob end
                 ? consumer.end(end)
                 : consumer.extend((ConsumerCall.ExtendJob) call);
-        final var unused = effect.thenRun(session.onNews());
+        final var _ = effect.thenRun(session.onNews());
         final Supplier<Answer> answer = () -> effect.isDone() && !effect.isCompletedExceptionally()
                 ? Answer.Effect.of(effect.join())
                 : new Answer.NotDone(

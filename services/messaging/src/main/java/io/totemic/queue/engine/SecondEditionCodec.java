@@ -166,22 +166,26 @@ final class SecondEditionCodec {
     }
 
     private static void writeDetail(final Detail detail, final DataOutputStream out) throws IOException {
-        if (detail instanceof Detail.Awaited awaited) {
-            out.write(AWAITED);
-            out.writeInt(awaited.node().value());
-        } else if (detail instanceof Detail.Later later) {
-            out.write(LATER);
-            out.write(QueueStateCodec.PHASES.indexOf(later.phase()));
-        } else if (detail instanceof Detail.Death death) {
-            out.write(DEATH);
-            out.write(CAUSES.indexOf(death.cause()));
-            out.writeLong(death.atMs());
-            QueueCodecs.writeNumber(death.keptS(), out);
-        } else if (detail instanceof Detail.Patience patience) {
-            out.write(PATIENCE);
-            out.writeLong(patience.untilTick());
-        } else {
-            out.write(0);
+        switch (detail) {
+            case Detail.Awaited awaited -> {
+                out.write(AWAITED);
+                out.writeInt(awaited.node().value());
+            }
+            case Detail.Later later -> {
+                out.write(LATER);
+                out.write(QueueStateCodec.PHASES.indexOf(later.phase()));
+            }
+            case Detail.Death death -> {
+                out.write(DEATH);
+                out.write(CAUSES.indexOf(death.cause()));
+                out.writeLong(death.atMs());
+                QueueCodecs.writeNumber(death.keptS(), out);
+            }
+            case Detail.Patience patience -> {
+                out.write(PATIENCE);
+                out.writeLong(patience.untilTick());
+            }
+            case null, default -> out.write(0);
         }
     }
 

@@ -110,8 +110,8 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
             isAdopting = kept.isPresent();
             lastNumber = kept.map(SessionCall.KeptConsumer::after).orElse(0L);
             sentUpTo = lastNumber;
-            kept.ifPresent(
-                    had -> had.jobs().forEach(job -> brought.put(new JobClaim(job.id(), job.token()), job.number())));
+            kept.ifPresent(had ->
+                    had.jobs().forEach(job -> brought.put(new JobClaim(job.id(), job.token()), job.number())));
             consumption = visit.map(guest -> queue.consume(guest, call, isAdopting, this))
                     .orElseGet(() -> queue.consume(slots, call.toTerms(), this::onDelivery));
         }
@@ -164,7 +164,7 @@ final class SessionConsumer implements QueueSignal.Receiver, ClientRequests.Inbo
             unheard.put(number, delivery);
             announce(number);
         }
-        final var unused = delivery.verdict().thenRun(() -> onClaimOver(number));
+        final var _ = delivery.verdict().thenRun(() -> onClaimOver(number));
     }
 
     private synchronized void onClaimOver(final long job) {

@@ -142,8 +142,9 @@ record Surveys(QueueState state, long nowMs) {
 
     /** The repeated jobs whose runs should have begun, or whose schedules cannot be followed. */
     Stream<StoredJob> late() {
-        return betweenRuns().filter(job -> job.attempts() == 0).filter(job -> nextRunOf(job)
-                .filter(ms -> ms > nowMs - LATE_AFTER_MS)
-                .isEmpty());
+        return betweenRuns()
+                .filter(job -> job.attempts() == 0)
+                .filter(job ->
+                        nextRunOf(job).filter(ms -> ms > nowMs - LATE_AFTER_MS).isEmpty());
     }
 }

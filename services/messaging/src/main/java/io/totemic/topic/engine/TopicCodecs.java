@@ -76,7 +76,7 @@ final class TopicCodecs {
             return Fields.read(OWNER, bytes.asStream(), whole(TopicCodecs::readState));
         }
 
-        /** Exactly the length of the events. */
+        // Exactly the length of the events.
         @Override
         public long estimatedBytes(final TopicState state) {
             return state.log().bytes()
@@ -100,19 +100,21 @@ final class TopicCodecs {
     }
 
     private static void writeCommand(final TopicCommand command, final DataOutputStream out) throws IOException {
-        if (command instanceof TopicCommand.Publish publish) {
-            writePublish(publish, out);
-        } else if (command instanceof TopicCommand.Configure configure) {
-            out.write(CONFIGURE);
-            writeRetention(configure.retention(), out);
-        } else if (command instanceof TopicCommand.Trim trim) {
-            out.write(TRIM);
-            out.writeLong(trim.keepBytes());
-        } else if (command instanceof TopicCommand.Tick tick) {
-            out.write(TICK);
-            out.writeLong(tick.number());
-        } else {
-            out.write(FIND_END);
+        switch (command) {
+            case TopicCommand.Publish publish -> writePublish(publish, out);
+            case TopicCommand.Configure configure -> {
+                out.write(CONFIGURE);
+                writeRetention(configure.retention(), out);
+            }
+            case TopicCommand.Trim trim -> {
+                out.write(TRIM);
+                out.writeLong(trim.keepBytes());
+            }
+            case TopicCommand.Tick tick -> {
+                out.write(TICK);
+                out.writeLong(tick.number());
+            }
+            default -> out.write(FIND_END);
         }
     }
 
@@ -159,17 +161,18 @@ final class TopicCodecs {
     }
 
     private static void writeResult(final TopicResult result, final DataOutputStream out) throws IOException {
-        if (result instanceof TopicResult.Accepted accepted) {
-            out.write(ACCEPTED);
-            writePlace(accepted.end(), out);
-        } else if (result instanceof TopicResult.Configured configured) {
-            writeResult(new TopicResult.Accepted(configured.end()), out);
-        } else if (result instanceof TopicResult.Full full) {
-            out.write(FULL);
-            out.writeLong(full.bytes());
-            out.writeLong(full.limitBytes());
-        } else {
-            out.write(IGNORED);
+        switch (result) {
+            case TopicResult.Accepted accepted -> {
+                out.write(ACCEPTED);
+                writePlace(accepted.end(), out);
+            }
+            case TopicResult.Configured configured -> writeResult(new TopicResult.Accepted(configured.end()), out);
+            case TopicResult.Full full -> {
+                out.write(FULL);
+                out.writeLong(full.bytes());
+                out.writeLong(full.limitBytes());
+            }
+            default -> out.write(IGNORED);
         }
     }
 

@@ -40,7 +40,7 @@ public final class Backups {
             try (BackupAttempt attempt = new BackupAttempt(resources)) {
                 if (!lastCut.await(attempt.whenAnswered())) {
                     attempt.cutNow();
-                    final boolean unused = end.await(attempt.whenAnswered());
+                    final var _ = end.await(attempt.whenAnswered());
                 }
                 final BackupAttempt.Outcome outcome = attempt.conclude();
                 if (outcome.lacking().isEmpty() || lastAttempt.isOver()) {

@@ -102,7 +102,7 @@ public final class Closing {
         // The replica may have started only after the service was closed.
         announce.run();
         final ReplicaCommand.Depart depart = new ReplicaCommand.Depart(new CompletableFuture<>());
-        final var unused = depart.gone().whenComplete((done, failure) -> replica.soon(Task.LEAVE));
+        final var _ = depart.gone().whenComplete((done, failure) -> replica.soon(Task.LEAVE));
         replica.tell(new OfNode<>(depart));
         return true;
     }

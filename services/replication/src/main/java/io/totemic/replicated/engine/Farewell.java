@@ -38,7 +38,7 @@ final class Farewell {
                 scheduler.scheduleOnce(WAITED_FOR, () -> over.complete(null), ExecutionContext.parasitic$.MODULE$);
                 onLeaving.run();
             };
-            final var unused = over.thenRun(users.add(leaving, () -> {})::close);
+            final var _ = over.thenRun(users.add(leaving, () -> {})::close);
         }
     }
 

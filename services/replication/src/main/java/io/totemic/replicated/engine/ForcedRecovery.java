@@ -63,12 +63,11 @@ final class ForcedRecovery {
         if (waiting.isEmpty()) {
             return;
         }
-        final boolean isDecided =
-                switch (core.standing()) {
-                    case BETWEEN_RINGS, CATCHING_UP -> false;
-                    case FORGOTTEN -> core.ring().seq() >= leastRingSeq;
-                    case SERVING, SUSPENDED -> true;
-                };
+        final boolean isDecided = switch (core.standing()) {
+            case BETWEEN_RINGS, CATCHING_UP -> false;
+            case FORGOTTEN -> core.ring().seq() >= leastRingSeq;
+            case SERVING, SUSPENDED -> true;
+        };
         if (isDecided) {
             end(core.onBegin(out));
         }

@@ -113,43 +113,39 @@ final class RepeatingActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> {
     }
 
     private Behavior<Command<S, C, R>> onMessage(final Command<S, C, R> message) {
-        if (message instanceof Execute<S, C, R> execute) {
-            if (execute.command() == null) {
-                execute.replyTo().tell(new Refused<>("the command is null"));
-            } else {
-                execute(execute.command(), execute.replyTo()::tell);
+        switch (message) {
+            case Execute<S, C, R> execute -> {
+                if (execute.command() == null) {
+                    execute.replyTo().tell(new Refused<>("the command is null"));
+                } else {
+                    execute(execute.command(), execute.replyTo()::tell);
+                }
             }
-        } else if (message instanceof CallExecute<S, C, R> call) {
-            execute(call.command(), call.client());
-        } else if (message instanceof ForClient<S, C, R> wrapped) {
-            client.on(wrapped.signal());
-        } else if (message instanceof ReadOrdered<S, C, R> read) {
-            client.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
-        } else if (message instanceof ReadLocal<S, C, R> read) {
-            read.replyTo().tell(view);
-        } else if (message instanceof CallRead<S, C, R> read) {
-            client.read(true, read.client());
-
-        } else if (message instanceof ReplicaSignal.CallDraft<S, C, R> call) {
-            final ActorRef<Command<S, C, R>> self = getContext().getSelf();
-            final long number = call.draft().addTo(client, call.scope(), call.client());
-            call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
-        } else if (message instanceof ReplicaSignal.CallLimit<S, C, R> call) {
-            final ActorRef<Command<S, C, R>> self = getContext().getSelf();
-            final long number = client.add(call.request());
-            call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
-        } else if (message instanceof ReplicaSignal.Abandoned<S, C, R> abandoned) {
-            client.expire(abandoned.call());
-        } else if (message instanceof CallDestroy<S, C, R> call) {
-            client.closing().destroy(call.interest(), call.client());
-        } else if (message instanceof Attach<S, C, R> attach) {
-            handles.add(attach);
-            attach.calls().callBackOn(Callbacks.of(getContext().getSystem()), answers);
-            observed.ifPresent(attach.observer());
-        } else if (message instanceof Close<S, C, R>) {
-            client.closing().begin();
-        } else {
-            audience.on(message);
+            case CallExecute<S, C, R> call -> execute(call.command(), call.client());
+            case ForClient<S, C, R> wrapped -> client.on(wrapped.signal());
+            case ReadOrdered<S, C, R> read ->
+                client.read(true, (answer, isLatest) -> read.replyTo().tell(answer));
+            case ReadLocal<S, C, R> read -> read.replyTo().tell(view);
+            case CallRead<S, C, R> read -> client.read(true, read.client());
+            case ReplicaSignal.CallDraft<S, C, R> call -> {
+                final ActorRef<Command<S, C, R>> self = getContext().getSelf();
+                final long number = call.draft().addTo(client, call.scope(), call.client());
+                call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
+            }
+            case ReplicaSignal.CallLimit<S, C, R> call -> {
+                final ActorRef<Command<S, C, R>> self = getContext().getSelf();
+                final long number = client.add(call.request());
+                call.interest().onAbandoned(() -> self.tell(new ReplicaSignal.Abandoned<>(number)));
+            }
+            case ReplicaSignal.Abandoned<S, C, R> abandoned -> client.expire(abandoned.call());
+            case CallDestroy<S, C, R> call -> client.closing().destroy(call.interest(), call.client());
+            case Attach<S, C, R> attach -> {
+                handles.add(attach);
+                attach.calls().callBackOn(Callbacks.of(getContext().getSystem()), answers);
+                observed.ifPresent(attach.observer());
+            }
+            case Close<S, C, R> _ -> client.closing().begin();
+            default -> audience.on(message);
         }
         if (client.closing().isDrained(true)) {
             client.end(STOPPED);

@@ -213,9 +213,11 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         snapshots = new Snapshots<>(
                 settings,
                 memory,
-                services.resources().snapshotThreads().orElseGet(() -> context.getSystem()
-                        .dispatchers()
-                        .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
+                services.resources()
+                        .snapshotThreads()
+                        .orElseGet(() -> context.getSystem()
+                                .dispatchers()
+                                .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 ticks.encoding,
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
         local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);

@@ -54,8 +54,9 @@ public final class ReplicaActors implements ReplicaEngine {
             final Absences absences,
             final Consumer<ClientLine.News<S, R>> client,
             final Optional<Keeping.Note> kept) {
-        return WholeSteps.only(Behaviors.setup(
-                context -> Behaviors.withStash(MESSAGES_BEFORE_JOINED_MAX, early -> new StartingReplica<>(
+        return WholeSteps.only(Behaviors.setup(context -> Behaviors.withStash(
+                MESSAGES_BEFORE_JOINED_MAX,
+                early -> new StartingReplica<>(
                                 context,
                                 early,
                                 node,

@@ -80,8 +80,9 @@ record Sessions<R>(TreePMap<Place, Session<R>> sessions, long commands) {
     private Sessions<R> with(final Place client, final Answers<R> answers) {
         TreePMap<Place, Session<R>> all = sessions.plus(client, new Session<>(commands + 1, answers));
         if (all.size() > CLIENTS_MAX) {
-            all = all.minus(Collections.min(all.entrySet(), Comparator.comparingLong(entry -> entry.getValue()
-                            .heardAt()))
+            all = all.minus(Collections.min(
+                            all.entrySet(),
+                            Comparator.comparingLong(entry -> entry.getValue().heardAt()))
                     .getKey());
         }
         return new Sessions<>(all, commands + 1);

@@ -210,8 +210,13 @@ final class StartingReplica<S, C, R> {
         memory = new ReplicaMemory<>(services.resources().headroom(), settings.states(), system.scheduler());
         final Duration handOver = HandOver.limitOf(settings, system);
         // The replica keeps that time itself, unless it is blocked.
-        resources.registration().onDeparture(giveUp -> system.scheduler()
-                .scheduleOnce(handOver.plus(services.replicaDeadline()), giveUp, ExecutionContext.parasitic$.MODULE$));
+        resources
+                .registration()
+                .onDeparture(giveUp -> system.scheduler()
+                        .scheduleOnce(
+                                handOver.plus(services.replicaDeadline()),
+                                giveUp,
+                                ExecutionContext.parasitic$.MODULE$));
     }
 
     Behavior<Command<S, C, R>> start() {
@@ -373,30 +378,23 @@ final class StartingReplica<S, C, R> {
             return refuse(
                     "the replica cannot join its group: " + failed.failure().getMessage());
         }
-        if (message instanceof Destroy<S, C, R> destroy) {
-            destroy.refusal().accept("the replica has not joined its group");
-
-        } else if (message instanceof OfNode<S, C, R> ofNode) {
-            onNode(ofNode.command());
-        } else if (message instanceof FileWritten<S, C, R>
-                || message instanceof ReplicaSignal.DisksAdvanced<S, C, R>
-                || message instanceof Sent<S, C, R>
-                || message instanceof LifeStored<S, C, R>
-                || message instanceof QuorumChanged<S, C, R>) {
-            // Begun before a supervisor restarted this actor.
-            return Behaviors.same();
-        } else if (message instanceof ReadLocal<S, C, R> read && isRefusing()) {
-            read.replyTo().tell(emptyView());
-        } else if (message instanceof Execute<S, C, R> execute && isRefusing()) {
-            execute.replyTo().tell(refusal());
-        } else if (message instanceof ReadOrdered<S, C, R> read && isRefusing()) {
-            read.replyTo().tell(refusal());
-        } else if (message instanceof CallExecute<S, C, R> call && isRefusing()) {
-            call.client().accept(refusal());
-        } else if (message instanceof CallRead<S, C, R> call && isRefusing()) {
-            call.answerOnce(refusal());
-        } else {
-            early.stash(message);
+        switch (message) {
+            case Destroy<S, C, R> destroy -> destroy.refusal().accept("the replica has not joined its group");
+            case OfNode<S, C, R> ofNode -> onNode(ofNode.command());
+            case FileWritten<S, C, R> _,
+                    ReplicaSignal.DisksAdvanced<S, C, R> _,
+                    Sent<S, C, R> _,
+                    LifeStored<S, C, R> _,
+                    QuorumChanged<S, C, R> _ -> {
+                // Begun before a supervisor restarted this actor.
+                return Behaviors.same();
+            }
+            case ReadLocal<S, C, R> read when isRefusing() -> read.replyTo().tell(emptyView());
+            case Execute<S, C, R> execute when isRefusing() -> execute.replyTo().tell(refusal());
+            case ReadOrdered<S, C, R> read when isRefusing() -> read.replyTo().tell(refusal());
+            case CallExecute<S, C, R> call when isRefusing() -> call.client().accept(refusal());
+            case CallRead<S, C, R> call when isRefusing() -> call.answerOnce(refusal());
+            default -> early.stash(message);
         }
         return Behaviors.same();
     }

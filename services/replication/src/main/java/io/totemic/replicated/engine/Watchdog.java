@@ -69,8 +69,9 @@ final class Watchdog implements GapListener {
     void onJoined(final ByteGroup joined) {
         group.complete(joined);
         ward.absences.whenOverdue(() -> joined.port().fence(fence -> onWaiting(Vigil::onOwnerWaiting)));
-        ward.resources.registration().whenChecked(() -> joined.port()
-                .fence(fence -> onWaiting(Vigil::onClientsWaiting)));
+        ward.resources
+                .registration()
+                .whenChecked(() -> joined.port().fence(fence -> onWaiting(Vigil::onClientsWaiting)));
     }
 
     /** Called by the replica for each message that it has handled. */

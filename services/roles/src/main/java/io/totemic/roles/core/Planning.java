@@ -51,10 +51,11 @@ final class Planning {
     Plan plan(final int missing) {
         keepHolders();
         keepMoves();
-        seating.vacancies().forEach(seat -> prepared.get(seat).stream()
-                .filter(node -> seating.canTake(node, seat) && !isBetterElsewhere(seat, node))
-                .findFirst()
-                .ifPresent(node -> seating.give(seat, node)));
+        seating.vacancies()
+                .forEach(seat -> prepared.get(seat).stream()
+                        .filter(node -> seating.canTake(node, seat) && !isBetterElsewhere(seat, node))
+                        .findFirst()
+                        .ifPresent(node -> seating.give(seat, node)));
         seating.chooseReserve(missing);
         fillVacancies();
         final Map<Seat, Order> orders = orders();
@@ -88,9 +89,10 @@ final class Planning {
         final BitSet vacant = new BitSet();
         seating.vacancies().forEach(vacant::set);
         // If room is short, each workload gets one active node before any gets a second.
-        IntStream.range(0, seating.actives).forEach(taken -> seating.vacancies()
-                .filter(seat -> seating.takenBeside(seat) == taken)
-                .forEach(this::giveToLightest));
+        IntStream.range(0, seating.actives)
+                .forEach(taken -> seating.vacancies()
+                        .filter(seat -> seating.takenBeside(seat) == taken)
+                        .forEach(this::giveToLightest));
         // Nobody has begun to work on these seats, so they move for free.
         final boolean isAnyRunning = vacant.stream().anyMatch(this::isRunning);
         new Balancing(seating, vacant::get, node -> !isAnyRunning || !isBackingOff(node), step -> true).run();
@@ -156,9 +158,10 @@ final class Planning {
             running.set(seat, holder != Seating.NOBODY && holder == holderOf(seating.seats.get(seat)));
         }
         final Balancing balancing = new Balancing(
-                seating, running::get, node -> !isBackingOff(node), step -> orders.get(seating.seats.get(step.seat()))
-                        .line()
-                        .contains(seating.idOf(step.to())));
+                seating,
+                running::get,
+                node -> !isBackingOff(node),
+                step -> orders.get(seating.seats.get(step.seat())).line().contains(seating.idOf(step.to())));
         return balancing.run().stream().map(step -> moveOf(step, orders)).toList();
     }
 

@@ -61,8 +61,9 @@ final class RoleCodecTest {
                 assertThat(RoleCodec.decode(Arrays.copyOf(bytes, at))).isEmpty();
                 for (int value = 0; value < 256; value++) {
                     bytes[at] = (byte) value;
-                    RoleCodec.decode(bytes).ifPresent(read -> assertThat(RoleCodec.decode(RoleCodec.encode(read)))
-                            .contains(read));
+                    RoleCodec.decode(bytes)
+                            .ifPresent(read -> assertThat(RoleCodec.decode(RoleCodec.encode(read)))
+                                    .contains(read));
                 }
             }
         }

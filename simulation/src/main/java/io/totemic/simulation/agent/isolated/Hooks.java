@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The methods of the JDK, of Scala and of Pekko that call a seam. Each exists in Java 17, in Java 25, or in both. */
+/** The methods of the JDK, of Scala and of Pekko that call a seam. */
 final class Hooks {
 
     static final String THREAD = "java/lang/Thread";
@@ -60,7 +60,6 @@ final class Hooks {
                     entry(FORK_JOIN, "submit(", "poolUsed", 0),
                     entry(FORK_JOIN, "invoke", "poolUsed", 0),
                     entry("java/util/concurrent/ForkJoinTask", "fork(", "poolUsed", 0),
-                    entry(FUTURE + "$ThreadPerTaskExecutor", "execute(", "execute", 1),
                     entry(FUTURE, "orTimeout(", "orTimeout", 0, 1, 3),
                     entry(FUTURE, "completeOnTimeout(", "completeOnTimeout", 0, 1, 2, 4),
                     entry(FUTURE, "delayedExecutor(JLjava/util/concurrent/TimeUnit;)", "delayedExecutor", 0, 2),

@@ -60,6 +60,7 @@ final class Rewriter extends ClassVisitor {
     }
 
     /** Decides by the name alone. */
+    @SuppressWarnings("ReferenceEquality") // the same object is meant
     static boolean mayConcern(final ClassLoader loader, final String name) {
         if (loader == null || loader == ClassLoader.getPlatformClassLoader()) {
             return beginsWithOneOf(OF_JDK, name) || !Hooks.of(name).isEmpty();

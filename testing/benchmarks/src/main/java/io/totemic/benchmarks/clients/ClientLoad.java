@@ -102,8 +102,6 @@ public final class ClientLoad {
     private void close() {
         clients.forEach(MeasuredClient::close);
         clients.clear();
-        // Java 17 closes the connections of an HTTP client only when it collects that.
-        System.gc();
         Child.report("CLOSED");
     }
 }

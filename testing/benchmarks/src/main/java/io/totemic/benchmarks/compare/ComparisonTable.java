@@ -53,12 +53,16 @@ final class ComparisonTable {
                     setting + ": p50 in us from when a send was due to its own delivery",
                     here.and(isLatency),
                     runs -> Median.of(runs, run -> run.due().p50()).toString());
-            add(text, setting + ": p99 in us", here.and(isLatency), runs -> Median.of(
-                            runs, run -> run.due().p99())
-                    .toString());
-            add(text, setting + ": p50 in us from the call of send", here.and(isLatency), runs -> Median.of(
-                            runs, run -> run.sent().p50())
-                    .toString());
+            add(
+                    text,
+                    setting + ": p99 in us",
+                    here.and(isLatency),
+                    runs -> Median.of(runs, run -> run.due().p99()).toString());
+            add(
+                    text,
+                    setting + ": p50 in us from the call of send",
+                    here.and(isLatency),
+                    runs -> Median.of(runs, run -> run.sent().p50()).toString());
             addRatios(text, setting + ": messages/s", here.and(isLatency.negate()), GroupEntrant.THOUSANDS);
             addRatios(text, setting + ": p50", here.and(isLatency), GroupEntrant.P50_MS);
             addRatios(text, setting + ": p99", here.and(isLatency), GroupEntrant.P99_MS);

@@ -67,8 +67,10 @@ public record GroupSections(Turns turns, Entrants entrants, RivalTable table, Ri
 
     /** The same C program on this build and on the build in {@code home}. */
     public void clientsBeside(final Path home) throws IOException, InterruptedException {
-        beside(Contender.TOTEMIC_CPG, this::daemon, hosts -> corosync(hosts, List.of())
-                .servedBy(home));
+        beside(
+                Contender.TOTEMIC_CPG,
+                this::daemon,
+                hosts -> corosync(hosts, List.of()).servedBy(home));
     }
 
     /** The same C program on Totemic and on Corosync, over slow links. */
@@ -81,8 +83,11 @@ public record GroupSections(Turns turns, Entrants entrants, RivalTable table, Ri
         final List<GroupEntrant> all = List.of(
                 start(TOTEMIC, Contender.TOTEMIC, Network.DIRECT, this::members),
                 start("JGroups, default", Contender.JGROUPS_TCP, Network.DIRECT, this::jgroups),
-                start("JGroups, tuned", Contender.JGROUPS_TCP, Network.DIRECT, hosts -> jgroups(hosts)
-                        .tuned()));
+                start(
+                        "JGroups, tuned",
+                        Contender.JGROUPS_TCP,
+                        Network.DIRECT,
+                        hosts -> jgroups(hosts).tuned()));
         messageRows(all, SMALL, MEDIUM, LARGE);
     }
 
@@ -105,10 +110,16 @@ public record GroupSections(Turns turns, Entrants entrants, RivalTable table, Ri
                 start(TOTEMIC, Contender.TOTEMIC_CPG, network, this::daemon),
                 start("default", knet, network, hosts -> corosync(hosts, List.of())),
                 start("large window", knet, network, hosts -> corosync(hosts, LARGE_WINDOW)),
-                start("normal priority", knet, network, hosts -> corosync(hosts, List.of())
-                        .atNormalPriority()),
-                start("normal priority, large window", knet, network, hosts -> corosync(hosts, LARGE_WINDOW)
-                        .atNormalPriority()));
+                start(
+                        "normal priority",
+                        knet,
+                        network,
+                        hosts -> corosync(hosts, List.of()).atNormalPriority()),
+                start(
+                        "normal priority, large window",
+                        knet,
+                        network,
+                        hosts -> corosync(hosts, LARGE_WINDOW).atNormalPriority()));
     }
 
     private GroupEntrant start(

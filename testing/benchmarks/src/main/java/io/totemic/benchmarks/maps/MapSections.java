@@ -64,9 +64,10 @@ public record MapSections(Turns turns, Entrants entrants, RivalTable table, Ring
     /** The writes of this build, beside those of the build in that directory. */
     public void writesBeside(final Path home, final boolean isDurable) throws IOException, InterruptedException {
         final MapEntrant own = start(TOTEMIC, Network.DIRECT, isDurable);
-        final MapEntrant other = entrants.start(
-                new MapEntrant(Baseline.NAME, plan(Network.DIRECT), hosts -> cluster(TOTEMIC, hosts, isDurable)
-                        .ofBuild(home)));
+        final MapEntrant other = entrants.start(new MapEntrant(
+                Baseline.NAME,
+                plan(Network.DIRECT),
+                hosts -> cluster(TOTEMIC, hosts, isDurable).ofBuild(home)));
         writes(isDurable ? "durable writes" : "writes", own, List.of(other));
     }
 

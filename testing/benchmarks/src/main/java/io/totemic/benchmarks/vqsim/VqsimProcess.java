@@ -110,8 +110,9 @@ final class VqsimProcess implements AutoCloseable {
     /** Whether the programs are there. */
     static boolean isInstalled() {
         final String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-        return Stream.of(PROGRAM, "strace", "stdbuf").allMatch(program -> Stream.of(path.split(":", -1))
-                .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
+        return Stream.of(PROGRAM, "strace", "stdbuf")
+                .allMatch(program -> Stream.of(path.split(":", -1))
+                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))));
     }
 
     /** Why its nodes refuse the configuration. */

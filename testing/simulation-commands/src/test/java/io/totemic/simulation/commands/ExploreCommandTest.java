@@ -112,8 +112,9 @@ final class ExploreCommandTest {
         assertThat(opened).hasSize(4);
         assertThat(wrong.seeds).allMatch(seed -> opened.contains(new OpenSeed("wrong", seed, "Durability")));
         for (final Scripted subject : List.of(wrong, broken)) {
-            assertThat(subject.seeds).hasSize(2).allMatch(seed -> printed.toString()
-                    .contains(subject.replayCommand(seed)));
+            assertThat(subject.seeds)
+                    .hasSize(2)
+                    .allMatch(seed -> printed.toString().contains(subject.replayCommand(seed)));
         }
     }
 

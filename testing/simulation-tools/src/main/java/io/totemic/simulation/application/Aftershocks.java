@@ -40,19 +40,19 @@ final class Aftershocks implements Episode {
 
     private static String hit(final Stage stage, final NodeId node) {
         final SimulatedCluster cluster = stage.cluster();
-        switch (stage.random().nextInt(4)) {
+        return switch (stage.random().nextInt(4)) {
             case 0 -> {
                 cluster.partition(cluster.all().minus(node));
-                return "node " + node + " is cut off";
+                yield "node " + node + " is cut off";
             }
             case 1 -> {
                 stage.hosts().pause(node, stage.upTo(BETWEEN_MAX));
-                return "node " + node + " pauses";
+                yield "node " + node + " pauses";
             }
             default -> {
                 cluster.kill(node.value());
-                return "node " + node + " is killed";
+                yield "node " + node + " is killed";
             }
-        }
+        };
     }
 }

@@ -95,9 +95,10 @@ final class Application {
                         .mapToInt(NodeId::value)
                         .toArray())
                 .every(STEP, this::step);
-        stage.hosts().whenPaused(node -> nodes().stream()
-                .filter(instance -> instance.totemic().self().equals(node))
-                .forEach(instance -> workers.get(instance).forEach(Workload.Worker::onPause)));
+        stage.hosts()
+                .whenPaused(node -> nodes().stream()
+                        .filter(instance -> instance.totemic().self().equals(node))
+                        .forEach(instance -> workers.get(instance).forEach(Workload.Worker::onPause)));
     }
 
     void startClient() {

@@ -95,7 +95,7 @@ final class CarelessLeaders implements CarelessUsers.Crowd {
         write(leader.books, token, "last of " + token);
         stage.findings().count("terms that end with writes under way");
         if (stage.isDrawn(2)) {
-            final var unused = leader.client.totemic().closeAsync();
+            final var _ = leader.client.totemic().closeAsync();
             candidates.remove(leader);
         } else {
             leader.election.resign();

@@ -65,7 +65,7 @@ final class CarelessUsers implements Episode {
         crowds.forEach(Crowd::audit);
 
         clients.forEach(client -> {
-            final var unused = client.totemic().closeAsync();
+            final var _ = client.totemic().closeAsync();
         });
     }
 

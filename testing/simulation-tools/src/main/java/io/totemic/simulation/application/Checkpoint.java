@@ -29,10 +29,13 @@ final class Checkpoint {
         operator.awaitReady();
         final Duration ready = stage.now();
         final List<Workload> workloads = application.workloadsOf(application.instances());
-        stage.await("Service", TimeLimits.CALLS.plus(stage.limits().takeover()), () -> workloads.stream()
-                .filter(workload -> workload.servedUntil().compareTo(ready) <= 0)
-                .map(workload -> workload + " does not go on in a healthy cluster")
-                .findFirst());
+        stage.await(
+                "Service",
+                TimeLimits.CALLS.plus(stage.limits().takeover()),
+                () -> workloads.stream()
+                        .filter(workload -> workload.servedUntil().compareTo(ready) <= 0)
+                        .map(workload -> workload + " does not go on in a healthy cluster")
+                        .findFirst());
         final Instance reader = stage.anyOf(application.instances());
         for (final Workload workload : workloads) {
             final CompletableFuture<?> audit = workload.audit(reader).toCompletableFuture();

@@ -84,7 +84,7 @@ final class Deploy implements Episode {
             awaitEnd();
         }
         releases.values().forEach(release -> {
-            final var unused = release.drain();
+            final var _ = release.drain();
         });
     }
 

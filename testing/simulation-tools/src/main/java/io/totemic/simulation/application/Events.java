@@ -78,7 +78,7 @@ final class Events implements Workload {
         topics.put(instance, topic);
         if (stage.setup().hasOnlyKeepers() && stage.setup().hasSmallBudget()) {
             // The topics of nodes have this size from the start.
-            final var unused = topic.setRetention(SETTINGS);
+            final var _ = topic.setRetention(SETTINGS);
         }
         topic.subscribe(From.now(), "", new Subscriber(instance, name -> {}));
         final Pace pace = new Pace(stage, events);

@@ -51,12 +51,11 @@ final class GuardedCounting implements Workload {
 
     @Override
     public Worker open(final Instance instance) {
-        final Guard guard =
-                switch (kind) {
-                    case LOCK -> new LockGuard(stage, instance, key);
-                    case OFFICE -> new OfficeGuard(stage, instance, key);
-                    case ROLE -> new RoleGuard((NodeInstance) instance, key);
-                };
+        final Guard guard = switch (kind) {
+            case LOCK -> new LockGuard(stage, instance, key);
+            case OFFICE -> new OfficeGuard(stage, instance, key);
+            case ROLE -> new RoleGuard((NodeInstance) instance, key);
+        };
         final Holder holder = new Holder(stage, instance, guard, guarded);
         holders.add(holder);
         return holder;

@@ -103,10 +103,12 @@ final class Operator {
     /** Stops these nodes in an orderly way, and waits until they have ended. */
     void stop(final NodeSet nodes) {
         nodes.forEach(node -> stage.cluster().leave(node.value()));
-        stage.await("Stop", TimeLimits.STOP, () -> Optional.of(
-                        nodes.and(stage.cluster().up()))
-                .filter(up -> !up.isEmpty())
-                .map(up -> "nodes " + up + " still run"));
+        stage.await(
+                "Stop",
+                TimeLimits.STOP,
+                () -> Optional.of(nodes.and(stage.cluster().up()))
+                        .filter(up -> !up.isEmpty())
+                        .map(up -> "nodes " + up + " still run"));
         // A node that has announced its leave runs for a moment longer.
         stage.runFor(stage.limits().exclusion());
     }

@@ -160,16 +160,22 @@ final class Rollouts implements Episode {
         } else {
             stage.cluster().leave(host.value());
         }
-        await("Stop", TimeLimits.STOP, () -> Optional.of("node " + host + " still runs")
-                .filter(any -> stage.hosts().runs(former)));
+        await(
+                "Stop",
+                TimeLimits.STOP,
+                () -> Optional.of("node " + host + " still runs")
+                        .filter(any -> stage.hosts().runs(former)));
         stage.cluster().start(host.value());
         await("Deploy", TimeLimits.CALLS, () -> unreadinessOf(host));
         old = asOld ? old : old.minus(host);
         if (old.isEmpty() && cast.application().areAllKeeping()) {
-            await("Service", TimeLimits.CALLS, () -> userOn(host)
-                    .orElseThrow()
-                    .unserved()
-                    .map(feature -> "node " + host + " cannot use " + feature));
+            await(
+                    "Service",
+                    TimeLimits.CALLS,
+                    () -> userOn(host)
+                            .orElseThrow()
+                            .unserved()
+                            .map(feature -> "node " + host + " cannot use " + feature));
         }
     }
 
@@ -227,8 +233,11 @@ final class Rollouts implements Episode {
         while (true) {
             try (BackupAttempt attempt = new BackupAttempt(NodeServices.of(node).resources())) {
                 final Future<?> answered = attempt.whenAnswered();
-                stage.await("Backup", TimeLimits.CALLS, () -> Optional.of("node " + node.self() + " does not answer")
-                        .filter(any -> !answered.isDone()));
+                stage.await(
+                        "Backup",
+                        TimeLimits.CALLS,
+                        () -> Optional.of("node " + node.self() + " does not answer")
+                                .filter(any -> !answered.isDone()));
                 final BackupAttempt.Outcome outcome = attempt.conclude();
                 if (outcome.lacking().isEmpty()) {
                     stage.findings().count("backups");

@@ -61,24 +61,22 @@ record Setup(
     static Setup drawn(final NodeSet hosts, final long seed, final SplittableRandom random) {
         final NodeSet nodes =
                 hosts.size() > NODES_MIN && random.nextInt(3) > 0 ? hosts.minus(anyOf(hosts, random)) : hosts;
-        final NodeSet keepers =
-                switch (random.nextInt(4)) {
-                    case 0 -> hosts;
-                    case 1 -> NodeSet.of(anyOf(nodes, random));
-                    default -> NodeSet.EMPTY;
-                };
+        final NodeSet keepers = switch (random.nextInt(4)) {
+            case 0 -> hosts;
+            case 1 -> NodeSet.of(anyOf(nodes, random));
+            default -> NodeSet.EMPTY;
+        };
         final int drawnFrames = random.nextInt(FRAMES_TO_WRAP_MIN, FRAMES_TO_WRAP_MAX);
         final int age = random.nextInt(8);
         final NodeSet busy = random.nextBoolean() ? NodeSet.of(anyOf(nodes, random)) : NodeSet.EMPTY;
         final boolean hasSmallBudget = random.nextInt(4) == 0;
         final int framesToWrap =
                 Math.max(drawnFrames, FRAMES_FOR_ALL_ROUNDS) + (hasSmallBudget ? FRAMES_FOR_A_FULL_BUDGET : 0);
-        final int initialSeq =
-                switch (age) {
-                    case 0 -> Integer.MAX_VALUE - framesToWrap;
-                    case 1, 2 -> -framesToWrap;
-                    default -> 0;
-                };
+        final int initialSeq = switch (age) {
+            case 0 -> Integer.MAX_VALUE - framesToWrap;
+            case 1, 2 -> -framesToWrap;
+            default -> 0;
+        };
         final boolean isEncrypted = random.nextInt(6) == 0;
         return new Setup(
                 nodes,

@@ -47,14 +47,12 @@ final class Turmoil implements Episode {
 
     private static void inject(final Stage stage, final Action action) {
         stage.findings().count("faults: in a turmoil");
-        if (action instanceof Action.Start start) {
-            stage.hosts().start(NodeSet.of(start.node()).and(stage.hosts().nodes()));
-        } else if (action instanceof Action.Pause pause) {
-            stage.hosts().pause(pause.node(), Duration.ofNanos(pause.durationNs()));
-        } else if (action instanceof Action.Leave leave) {
-            stage.cluster().leave(leave.node().value());
-        } else {
-            stage.cluster().act(action);
+        switch (action) {
+            case Action.Start start ->
+                stage.hosts().start(NodeSet.of(start.node()).and(stage.hosts().nodes()));
+            case Action.Pause pause -> stage.hosts().pause(pause.node(), Duration.ofNanos(pause.durationNs()));
+            case Action.Leave leave -> stage.cluster().leave(leave.node().value());
+            default -> stage.cluster().act(action);
         }
     }
 

@@ -33,11 +33,14 @@ final class UnusedElection implements Episode {
         final List<ClientInstance> clients = application.clients();
         clients.forEach(ClientInstance::kill);
         stage.runFor(UNUSED.minus(TimeLimits.CLIENT));
-        stage.await("Procedure", TimeLimits.CALLS, () -> stage.hosts().nodes().asList().stream()
-                .flatMap(node -> stage.totemic(node).replicas().status().stream())
-                .filter(status -> status.group().endsWith(NAME))
-                .map(status -> "the keepers have not closed an unused election")
-                .findFirst());
+        stage.await(
+                "Procedure",
+                TimeLimits.CALLS,
+                () -> stage.hosts().nodes().asList().stream()
+                        .flatMap(node -> stage.totemic(node).replicas().status().stream())
+                        .filter(status -> status.group().endsWith(NAME))
+                        .map(status -> "the keepers have not closed an unused election")
+                        .findFirst());
         stage.findings().tell("the election is closed");
         clients.forEach(ended -> application.startClient());
         leadOnce(cast, database);

@@ -74,47 +74,45 @@ public enum Sickness {
         final SplittableRandom random = cluster.random();
         final LinkConditions lost = LinkConditions.CALM.losing(1000);
         final List<FrameStream> all = List.of(FrameStream.values());
-        final Course how =
-                switch (this) {
-                    case LATE_LINK -> delay(cluster, node, all, most);
-                    case LATE_STREAM -> delay(cluster, node, List.of(all.get(random.nextInt(all.size()))), most);
-                    case LOST_DATA -> degrade(cluster, node, List.of(FrameStream.DATA), lost);
-                    case LOSSY_LINK -> {
-                        final int perMille = random.nextInt(50, most.lossPerMille);
-                        final Course course = degrade(cluster, node, all, LinkConditions.CALM.losing(perMille));
-                        yield new Course(perMille + " of 1000 frames, " + course.description, Duration.ZERO);
-                    }
-                    case LOST_LONG_DATA -> {
-                        final NodeSet others = cluster.all().minus(node);
-                        final String direction = direction(random);
-                        if (!direction.equals("outbound")) {
-                            cluster.loseLongData(others, NodeSet.of(node), SHORT_FRAME_BYTES);
-                        }
-                        if (!direction.equals("inbound")) {
-                            cluster.loseLongData(NodeSet.of(node), others, SHORT_FRAME_BYTES);
-                        }
-                        yield new Course(direction, Duration.ZERO);
-                    }
-                    case CONGESTED_PORT -> {
-                        final PortConditions port = BadPorts.draw(random);
-                        cluster.congest(node.value(), port);
-                        yield new Course(port.toString(), port.longestWait());
-                    }
-                    case LOST_TOKENS -> degrade(cluster, node, List.of(FrameStream.TOKEN), lost);
-                    case LOST_CONTROL -> degrade(cluster, node, List.of(FrameStream.CONTROL), lost);
-                    case CUT_OFF -> degrade(cluster, node, all, lost);
-                    case HUNG_DISK -> slowDisk(cluster, node, hang);
-                    case SLOW_DISK ->
-                        slowDisk(cluster, node, Duration.ofMillis(spread(random, DELAY_MIN_MS, most.writeMs)));
-                    case BLOCKED_REPLICAS -> {
-                        cluster.blockReplicas(node.value());
-                        yield new Course("their thread stands still", Duration.ZERO);
-                    }
-                    case FULL_DISK -> {
-                        cluster.host(node.value()).fillDisk();
-                        yield new Course("all writes fail", Duration.ZERO);
-                    }
-                };
+        final Course how = switch (this) {
+            case LATE_LINK -> delay(cluster, node, all, most);
+            case LATE_STREAM -> delay(cluster, node, List.of(all.get(random.nextInt(all.size()))), most);
+            case LOST_DATA -> degrade(cluster, node, List.of(FrameStream.DATA), lost);
+            case LOSSY_LINK -> {
+                final int perMille = random.nextInt(50, most.lossPerMille);
+                final Course course = degrade(cluster, node, all, LinkConditions.CALM.losing(perMille));
+                yield new Course(perMille + " of 1000 frames, " + course.description, Duration.ZERO);
+            }
+            case LOST_LONG_DATA -> {
+                final NodeSet others = cluster.all().minus(node);
+                final String direction = direction(random);
+                if (!direction.equals("outbound")) {
+                    cluster.loseLongData(others, NodeSet.of(node), SHORT_FRAME_BYTES);
+                }
+                if (!direction.equals("inbound")) {
+                    cluster.loseLongData(NodeSet.of(node), others, SHORT_FRAME_BYTES);
+                }
+                yield new Course(direction, Duration.ZERO);
+            }
+            case CONGESTED_PORT -> {
+                final PortConditions port = BadPorts.draw(random);
+                cluster.congest(node.value(), port);
+                yield new Course(port.toString(), port.longestWait());
+            }
+            case LOST_TOKENS -> degrade(cluster, node, List.of(FrameStream.TOKEN), lost);
+            case LOST_CONTROL -> degrade(cluster, node, List.of(FrameStream.CONTROL), lost);
+            case CUT_OFF -> degrade(cluster, node, all, lost);
+            case HUNG_DISK -> slowDisk(cluster, node, hang);
+            case SLOW_DISK -> slowDisk(cluster, node, Duration.ofMillis(spread(random, DELAY_MIN_MS, most.writeMs)));
+            case BLOCKED_REPLICAS -> {
+                cluster.blockReplicas(node.value());
+                yield new Course("their thread stands still", Duration.ZERO);
+            }
+            case FULL_DISK -> {
+                cluster.host(node.value()).fillDisk();
+                yield new Course("all writes fail", Duration.ZERO);
+            }
+        };
         return new Course("node " + node + " has " + this + " (" + how.description + ")", how.delay, how.write);
     }
 

@@ -50,8 +50,9 @@ record ClusterFile(String name, SortedMap<Integer, Integer> votes) {
     /** Whether the roster has these nodes and votes. */
     boolean matches(final AgreedRoster roster) {
         return roster.votes().size() == votes.size()
-                && roster.votes().entrySet().stream().allMatch(node -> node.getValue()
-                        .equals(votes.get(node.getKey().value())));
+                && roster.votes().entrySet().stream()
+                        .allMatch(node ->
+                                node.getValue().equals(votes.get(node.getKey().value())));
     }
 
     ClusterConfig config() {

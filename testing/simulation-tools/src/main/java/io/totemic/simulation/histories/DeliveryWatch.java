@@ -40,9 +40,9 @@ final class DeliveryWatch {
     /** For this cluster, in which all nodes are down. */
     DeliveryWatch(final SimulatedCluster cluster) {
         this.cluster = cluster;
-        members = cluster.openOnEach(
-                node -> node.joinBytes("orders", events -> onEvents(node.self(), events), Runnable::run, 0)
-                        .toCompletableFuture());
+        members = cluster.openOnEach(node -> node.joinBytes(
+                        "orders", events -> onEvents(node.self(), events), Runnable::run, 0)
+                .toCompletableFuture());
     }
 
     private void onEvents(final NodeId node, final List<MemberEvent> events) {

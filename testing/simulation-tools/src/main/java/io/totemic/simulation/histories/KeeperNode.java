@@ -36,12 +36,14 @@ final class KeeperNode {
 
     /** The revision of each entry of this map, by its encoded key; empty unless the replica on the node serves. */
     static Optional<Map<String, String>> revisionsOn(final TotemicNode node, final String map) {
-        return served(node, map).map(entries -> entries.lists()
-                .get("entries")
-                .apply("")
-                .collect(Collectors.toMap(
-                        Content.Row::position,
-                        row -> ((EntryView) row.view().apply(new Content.Display(undecoded -> "", true))).revision())));
+        return served(node, map)
+                .map(entries -> entries.lists()
+                        .get("entries")
+                        .apply("")
+                        .collect(Collectors.toMap(
+                                Content.Row::position,
+                                row -> ((EntryView) row.view().apply(new Content.Display(undecoded -> "", true)))
+                                        .revision())));
     }
 
     static boolean serves(final TotemicNode node, final String map) {

@@ -218,6 +218,7 @@ public final class LinearizabilityChecker<S, I, O> {
          * come first, and among them those that leave this state as it is. If a write went ahead of a read of this
          * state, the search would return to that read only after it has tried all orders of what overlaps with it.
          */
+        @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
         private List<Integer> candidates(final S state) {
             firstOpen = done.nextClearBit(firstOpen);
             long firstAnswerNs = Operation.NEVER;

@@ -95,12 +95,11 @@ final class LockClient extends AbstractBehavior<Object> {
     private Behavior<Object> onNext() {
         if (!history.isClosed()) {
             mode = random.nextBoolean() ? Mode.SHARED : Mode.EXCLUSIVE;
-            final Duration patience =
-                    switch (random.nextInt(4)) {
-                        case 0 -> null;
-                        case 1 -> Duration.ZERO;
-                        default -> Duration.ofMillis(1 + random.nextInt(PATIENCE_MAX_MS));
-                    };
+            final Duration patience = switch (random.nextInt(4)) {
+                case 0 -> null;
+                case 1 -> Duration.ZERO;
+                default -> Duration.ofMillis(1 + random.nextInt(PATIENCE_MAX_MS));
+            };
             isReleased = false;
             final String key = LockHistory.name(random.nextInt(LockHistory.KEYS));
             history.requested(self, key, mode);

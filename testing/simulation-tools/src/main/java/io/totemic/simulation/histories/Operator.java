@@ -262,7 +262,7 @@ final class Operator {
         }
         split(ahead);
         wait.accept(APART);
-        final int node = ahead.remove(0);
+        final int node = ahead.removeFirst();
         tamper(node);
         split(random.nextInt(3) == 0 ? List.of(node) : ahead);
         start(node);

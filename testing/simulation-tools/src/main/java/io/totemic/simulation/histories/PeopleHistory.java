@@ -146,9 +146,11 @@ final class PeopleHistory implements History {
             operator.tidyUp();
             cluster.runFor(LOOK);
         }
-        tenants.check(serves.getAsBoolean(), () -> operator.nodes().stream()
-                .map(node -> "\n  " + cluster.view(node) + " " + tenants.complaintsOf(node))
-                .collect(Collectors.joining("", "Rest: the cluster does not serve:", "")));
+        tenants.check(
+                serves.getAsBoolean(),
+                () -> operator.nodes().stream()
+                        .map(node -> "\n  " + cluster.view(node) + " " + tenants.complaintsOf(node))
+                        .collect(Collectors.joining("", "Rest: the cluster does not serve:", "")));
         keepers.and(cluster.up()).forEach(keeper -> tenants.checkKept(keeper, keys));
     }
 

@@ -75,7 +75,10 @@ final class QueueHistory implements History {
     private final class User {
         private final WorkQueue<String> queue;
         private final BooleanSupplier isRunning;
+
+        @SuppressWarnings("UndefinedEquals") // futures are told apart by identity
         private final Map<CompletableFuture<Void>, Duration> handlerEnds = new LinkedHashMap<>();
+
         private Subscription consumer;
         private int endlessJobs;
 

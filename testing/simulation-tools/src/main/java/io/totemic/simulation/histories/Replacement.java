@@ -99,7 +99,7 @@ record Replacement(
 
     private static List<Integer> take(final int count, final List<Integer> unused, final SplittableRandom random) {
         return IntStream.range(0, count)
-                .mapToObj(each -> unused.remove(random.nextInt(unused.size())))
+                .mapToObj(each -> unused.remove(/* index */ random.nextInt(unused.size())))
                 .sorted()
                 .toList();
     }

@@ -67,12 +67,11 @@ final class RoleLog {
     void onCall(final RoleHolder holder, final String work, final Stage next) {
         calls++;
         final Stage before = holder.stageOf(work);
-        final boolean isInTurn =
-                switch (next) {
-                    case STANDBY -> before == Stage.RELEASED;
-                    case ACTIVE -> before == Stage.STANDBY;
-                    case RELEASED -> before != Stage.RELEASED;
-                };
+        final boolean isInTurn = switch (next) {
+            case STANDBY -> before == Stage.RELEASED;
+            case ACTIVE -> before == Stage.STANDBY;
+            case RELEASED -> before != Stage.RELEASED;
+        };
         expect(isInTurn, "Turns", () -> holder + " is told " + next + " for " + work);
         holder.thrownAt(work)
                 .ifPresent(thrown -> expect(

@@ -193,12 +193,11 @@ final class SequencerHistory implements History {
 
     private void open(final TotemicNode node) {
         final MapSettings<Long, byte[]> plain = MapSettings.ofInMemory(Long.class, byte[].class);
-        final MapSettings<Long, byte[]> settings =
-                switch (confirmedBy) {
-                    case ALL -> plain;
-                    case MAJORITY -> plain.withMajorityConfirmation();
-                    case DISKS -> plain.durable();
-                };
+        final MapSettings<Long, byte[]> settings = switch (confirmedBy) {
+            case ALL -> plain;
+            case MAJORITY -> plain.withMajorityConfirmation();
+            case DISKS -> plain.durable();
+        };
         handles.put(node.self(), ledger.handleOf(ReplicatedMap.open(node, "busy", settings)));
     }
 

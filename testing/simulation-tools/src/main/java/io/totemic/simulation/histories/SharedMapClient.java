@@ -263,9 +263,10 @@ final class SharedMapClient extends AbstractBehavior<Object> {
                                 : map.get(key))
                         .thenApply(this::valueOf);
             case READ ->
-                map.read().thenApply(all -> IntStream.range(0, SharedMapAct.KEYS)
-                        .mapToObj(each -> valueOf(all.get(String.valueOf(each))))
-                        .toList());
+                map.read()
+                        .thenApply(all -> IntStream.range(0, SharedMapAct.KEYS)
+                                .mapToObj(each -> valueOf(all.get(String.valueOf(each))))
+                                .toList());
         };
     }
 

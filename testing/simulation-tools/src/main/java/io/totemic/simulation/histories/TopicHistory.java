@@ -202,8 +202,13 @@ final class TopicHistory implements History {
                 .distinct()
                 .limit(cluster.all().size())
                 .toArray());
-        onClients.put(client, new TopicUser("a client", ledger, random.split(), codec -> client.totemic()
-                .topic(NAME, codec)));
+        onClients.put(
+                client,
+                new TopicUser(
+                        "a client",
+                        ledger,
+                        random.split(),
+                        codec -> client.totemic().topic(NAME, codec)));
     }
 
     private Stream<TopicUser> running() {
@@ -252,9 +257,10 @@ final class TopicHistory implements History {
         final TopicUser last = onNodes.values().iterator().next();
         if (hasSmallBudget) {
             // A topic that has filled the budget rightly refuses the last event too, until the nodes get more memory.
-            cluster.up().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
-                    .budget()
-                    .limitTo(2 * SMALL_BUDGET_BYTES));
+            cluster.up()
+                    .forEach(node -> NodeServices.of(cluster.totemic(node.value()))
+                            .budget()
+                            .limitTo(2 * SMALL_BUDGET_BYTES));
         }
         cluster.runFor(CALM).await(last.publish(), LAST);
         ledger.checkBounds(retainedBy(last));

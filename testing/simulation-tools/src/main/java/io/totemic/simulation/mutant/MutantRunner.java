@@ -123,7 +123,6 @@ public final class MutantRunner implements AutoCloseable {
                 "-Dlogback.configurationFile=" + Files.writeString(directory.resolve("quiet.xml"), QUIET),
                 "--add-opens",
                 "java.base/jdk.internal.misc=ALL-UNNAMED",
-                "-XX:+IgnoreUnrecognizedVMOptions",
                 "--sun-misc-unsafe-memory-access=allow",
                 "-cp",
                 classPath);

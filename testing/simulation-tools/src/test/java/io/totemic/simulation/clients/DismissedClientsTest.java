@@ -104,7 +104,7 @@ final class DismissedClientsTest {
 
         final CompletionStage<Void> over = cluster.dismissClients(1);
         for (int job = 1; job < 40; job++) {
-            final var unused = queue.put(job);
+            final var _ = queue.put(job);
             cluster.runFor(Duration.ofMillis(50));
         }
         cluster.await(over, Duration.ofSeconds(3));

@@ -525,8 +525,9 @@ final class LastingSessionTest {
         final List<CompletionStage<?>> calls = List.of(mapOf(client).destroy(), queue.destroy(), topic.destroy());
         cluster.runFor(Duration.ofMinutes(1));
 
-        assertThat(calls).allSatisfy(call -> assertThatThrownBy(() -> await(call))
-                .hasStackTraceContaining("NOT_READY: it must be open on all"));
+        assertThat(calls)
+                .allSatisfy(call -> assertThatThrownBy(() -> await(call))
+                        .hasStackTraceContaining("NOT_READY: it must be open on all"));
     }
 
     @SimulatedTest(
@@ -668,7 +669,7 @@ final class LastingSessionTest {
         start(given);
         final Locks.Held held = await(request(cluster.client(2)));
         final SimulatedClient waiter = cluster.client(Duration.ofMinutes(1), 1);
-        final CompletableFuture<Locks.Held> unused = request(waiter);
+        final var _ = request(waiter);
         cluster.runFor(SOON).kill(3).runFor(Duration.ofMillis(10 * (cluster.seed() % 4)));
 
         waiter.totemic().closeAsync();

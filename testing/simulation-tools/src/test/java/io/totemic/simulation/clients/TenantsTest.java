@@ -162,7 +162,7 @@ final class TenantsTest {
     void shouldAnswerOthersWhileOneHasTooManyCallsPending(final SimulatedCluster given) {
         start(given);
         call(MODEST, new MapCall.Count("modest/a", true, null));
-        final var unused = gateway.call(Collections.nCopies(8_192, new MapCall.Count("greedy/a", true, null)), GREEDY);
+        final var _ = gateway.call(Collections.nCopies(8_192, new MapCall.Count("greedy/a", true, null)), GREEDY);
 
         final var ofGreedy = gateway.call(List.of(new MapCall.Count("greedy/a", true, null)), GREEDY);
         final var ofModest = gateway.call(List.of(new MapCall.Count("modest/a", true, null)), MODEST);

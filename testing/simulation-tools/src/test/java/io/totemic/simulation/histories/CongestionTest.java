@@ -139,7 +139,7 @@ class CongestionTest {
         startDurable(given);
         cluster.congest(3, PortConditions.slow(127, 55 * 1024).filledTo(124))
                 .degrade(nodes(5), nodes(1, 2, 3, 4, 6), LinkConditions.CALM.delaying(255_000_000L, 500_000L));
-        final var unused = maps.on(1).put("long", LONG_VALUE.repeat(2));
+        final var _ = maps.on(1).put("long", LONG_VALUE.repeat(2));
         cluster.runFor(Duration.ofSeconds(9)).kill(6).runFor(Duration.ofMillis(2_760));
 
         cluster.start(6);

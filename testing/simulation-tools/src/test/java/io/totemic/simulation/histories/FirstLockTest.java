@@ -64,8 +64,9 @@ final class FirstLockTest {
     private void start(final int listed, final int... nodes) {
         final int[] votes = new int[listed];
         Arrays.fill(votes, 1);
-        Arrays.stream(nodes).forEach(node -> cluster.host(node)
-                .edit(ClusterFile.of("shop", votes).config()));
+        Arrays.stream(nodes)
+                .forEach(node ->
+                        cluster.host(node).edit(ClusterFile.of("shop", votes).config()));
         cluster.start(nodes).runFor(A_WHILE);
     }
 

@@ -34,8 +34,9 @@ final class LeaseHistoryTest {
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
     void shouldNeverHaveTwoLeases(final int nodes) {
-        Seeds.ofNodes(nodes).count(12).check(cluster -> assertThat(new LeaseHistory(cluster).run())
-                .isEmpty());
+        Seeds.ofNodes(nodes)
+                .count(12)
+                .check(cluster -> assertThat(new LeaseHistory(cluster).run()).isEmpty());
     }
 
     @SimulatedTest(

@@ -43,8 +43,9 @@ final class LeasedReadsTest {
     void shouldBeLinearizableWithAllOperationsOfAMap() {
         Seeds.ofNodes(5).count(4).check(simulated -> {
             final List<String> mistakes = new SharedMapHistory(simulated, false)
-                    .run(LEASED.durable(), maps -> new CarefulFaults(simulated, node -> true, 3_000)
-                            .inject(A_WHILE, () -> {}));
+                    .run(
+                            LEASED.durable(),
+                            maps -> new CarefulFaults(simulated, node -> true, 3_000).inject(A_WHILE, () -> {}));
             assertThat(mistakes).isEmpty();
         });
     }

@@ -46,7 +46,9 @@ final class LockHistoryTest {
 
     @Test
     void shouldHaveTokensThatGrowWhateverPausesThereAre() {
-        Seeds.ofNodes(5).count(1).check(cluster -> assertThat(new LockHistory(cluster, true).run())
-                .isEmpty());
+        Seeds.ofNodes(5)
+                .count(1)
+                .check(cluster ->
+                        assertThat(new LockHistory(cluster, true).run()).isEmpty());
     }
 }

@@ -136,8 +136,8 @@ final class MembersTest {
         final Map<RingId, List<View>> longest = new HashMap<>();
         received.forEach(own -> own.forEach(
                 (ring, views) -> longest.merge(ring, views, (one, other) -> one.size() >= other.size() ? one : other)));
-        received.forEach(
-                own -> own.forEach((ring, views) -> assertThat(Collections.indexOfSubList(longest.get(ring), views))
+        received.forEach(own ->
+                own.forEach((ring, views) -> assertThat(Collections.indexOfSubList(longest.get(ring), views))
                         .as("%s in %s", views, longest.get(ring))
                         .isNotNegative()));
         assertThat(view(cluster, members.on(4)).members()).hasSize(5);

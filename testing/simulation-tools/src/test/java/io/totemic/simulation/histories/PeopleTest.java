@@ -334,11 +334,13 @@ final class PeopleTest {
         cluster.kill(3).runFor(A_WHILE);
         serve(1, 2);
         cluster.kill(1);
-        change(2, directory -> cluster.host(3).copyDirectory().forEach((name, content) -> {
-            if (name.startsWith(SimulatedHost.REPLICAS)) {
-                directory.put(name, content);
-            }
-        }));
+        change(
+                2,
+                directory -> cluster.host(3).copyDirectory().forEach((name, content) -> {
+                    if (name.startsWith(SimulatedHost.REPLICAS)) {
+                        directory.put(name, content);
+                    }
+                }));
         change(2, directory -> directory.put("lives_2", lives));
         final long keys = tenants.keys();
 

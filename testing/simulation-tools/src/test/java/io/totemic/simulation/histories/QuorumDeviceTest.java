@@ -77,9 +77,10 @@ final class QuorumDeviceTest {
     private void expectVotes(final int total, final int expected) {
         final Duration end = cluster.now().plusSeconds(1);
         cluster.runUntil(() -> cluster.expectQuorate(1, 2).now().compareTo(end) > 0, LIMIT);
-        cluster.all().forEach(node -> assertThat(status(node.value()).verdict())
-                .returns(total, QuorumVerdict::totalVotes)
-                .returns(expected, QuorumVerdict::expectedVotes));
+        cluster.all()
+                .forEach(node -> assertThat(status(node.value()).verdict())
+                        .returns(total, QuorumVerdict::totalVotes)
+                        .returns(expected, QuorumVerdict::expectedVotes));
     }
 
     @SimulatedTest(nodes = 2, seeds = 2, totem = "quorum.device.votes: 1")

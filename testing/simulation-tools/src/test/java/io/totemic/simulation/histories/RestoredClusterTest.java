@@ -131,10 +131,11 @@ final class RestoredClusterTest {
         cluster.start(3);
 
         assertServes("Monday", 1, 2, 3);
-        assertThat(List.of(1, 2, 3)).allMatch(node -> NodeServices.of(cluster.totemic(node))
-                .registry()
-                .lastCatchUp(GROUP)
-                .isEmpty());
+        assertThat(List.of(1, 2, 3))
+                .allMatch(node -> NodeServices.of(cluster.totemic(node))
+                        .registry()
+                        .lastCatchUp(GROUP)
+                        .isEmpty());
         cluster.crash(1, 2, 3).start(1, 2);
         assertServes("Monday", 1, 2);
     }

@@ -76,14 +76,16 @@ final class RollingRestartTest {
         final Probe<Answer<byte[]>> read = probe(cluster);
         replicas.tell(2, new ReadOrdered<>(read.ref()));
         read.await(1, A_WHILE);
-        assertThat(read.last()).isInstanceOfSatisfying(Done.class, answer -> assertThat(answer.result())
-                .isEqualTo(value));
+        assertThat(read.last())
+                .isInstanceOfSatisfying(
+                        Done.class, answer -> assertThat(answer.result()).isEqualTo(value));
     }
 
     @Test
     void shouldKeepWhatWasDoneWhateverItsLengthAndWhoCrashesMeanwhile() {
-        Seeds.ofNodes(3).count(10).check(cluster -> assertThat(new RollingRestarts(cluster).run())
-                .isEmpty());
+        Seeds.ofNodes(3)
+                .count(10)
+                .check(cluster -> assertThat(new RollingRestarts(cluster).run()).isEmpty());
     }
 
     @SuppressWarnings("unchecked") // a probe is created for a class, which has no type parameters

@@ -124,8 +124,10 @@ final class SingletonHistoryTest {
 
     @Test
     void shouldNotRunTwiceWhenItsNodeIsCutOffAndPausesForTheTakeoverDelay() {
-        Seeds.ofNodes(3).count(5).check(cluster -> assertThat(mostAtOnce(cluster, null, Duration.ofMillis(2_200)))
-                .isEqualTo(1));
+        Seeds.ofNodes(3)
+                .count(5)
+                .check(cluster -> assertThat(mostAtOnce(cluster, null, Duration.ofMillis(2_200)))
+                        .isEqualTo(1));
     }
 
     /** This shows that the delay is what keeps the instances apart. */

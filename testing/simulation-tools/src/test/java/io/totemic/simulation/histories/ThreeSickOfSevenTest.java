@@ -56,8 +56,9 @@ final class ThreeSickOfSevenTest {
                 node -> ReplicatedMap.open(node, "m", MapSettings.ofDurable(String.class, String.class)));
         cluster.start().awaitOneRing().await(maps.on(1).put("k", ""), Duration.ofMinutes(1));
         cluster.runFor(Duration.ofSeconds(8));
-        cluster.every(Duration.ofMillis(30), () -> maps.on(1 + cluster.random().nextInt(7))
-                .put("k", VALUE));
+        cluster.every(
+                Duration.ofMillis(30),
+                () -> maps.on(1 + cluster.random().nextInt(7)).put("k", VALUE));
         cluster.every(Duration.ofMillis(20), () -> {
             if (HEALTHY.asList().stream()
                     .anyMatch(node ->

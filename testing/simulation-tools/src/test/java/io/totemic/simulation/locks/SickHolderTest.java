@@ -70,8 +70,9 @@ final class SickHolderTest {
     }
 
     private void expectNamed(final int sick) {
-        cluster.all().forEach(node -> assertThat(sickOn(node.value()))
-                .containsExactly(new SickNode(NodeId.of(sick), Symptom.REPLICA_DOES_NOT_REPORT)));
+        cluster.all()
+                .forEach(node -> assertThat(sickOn(node.value()))
+                        .containsExactly(new SickNode(NodeId.of(sick), Symptom.REPLICA_DOES_NOT_REPORT)));
     }
 
     private List<SickNode> sickOn(final int node) {

@@ -47,8 +47,9 @@ final class ManyCallsTest {
         }
         cluster.runFor(A_WHILE);
 
-        assertThat(waited).hasSize(CALLS).allSatisfy(each -> assertThat(each)
-                .isBetween(PATIENCE, PATIENCE.plusMillis(50)));
+        assertThat(waited)
+                .hasSize(CALLS)
+                .allSatisfy(each -> assertThat(each).isBetween(PATIENCE, PATIENCE.plusMillis(50)));
     }
 
     @SimulatedTest(seeds = 3)

@@ -74,8 +74,9 @@ final class MapLatenessTest {
     void shouldNotGrowWithTheTtl(final SimulatedCluster simulated) {
         open(simulated);
 
-        assertThat(lateness(step -> {})).hasSize(ENTRIES).allSatisfy(late -> assertThat(late)
-                .isBetween(Duration.ZERO, Duration.ofSeconds(2)));
+        assertThat(lateness(step -> {}))
+                .hasSize(ENTRIES)
+                .allSatisfy(late -> assertThat(late).isBetween(Duration.ZERO, Duration.ofSeconds(2)));
     }
 
     /** Some of so many writes are on their way when another node proposes a tick. */
@@ -90,7 +91,7 @@ final class MapLatenessTest {
         for (int step = 0; late.size() < writes && step < 2 * writes; step++) {
             final String key = "entry " + step;
             if (step < writes) {
-                final var unused = maps.get(1 + step % 3)
+                final var _ = maps.get(1 + step % 3)
                         .put(key, 0L, Lifetime.ttl(ttl))
                         .thenRun(() -> due.put(key, cluster.now().plus(ttl)));
             }

@@ -207,25 +207,25 @@ final class SharedRoundsTest {
 
     @Test
     void shouldStarveNoneOfSixClientsOnOneKey() {
-        THREE.check(
-                cluster -> {
-                    startWithSlowDisks(cluster);
-                    final List<Counter> counters = IntStream.range(0, 6)
+        THREE.check(cluster -> {
+            startWithSlowDisks(cluster);
+            final List<Counter> counters =
+                    IntStream.range(0, 6)
                             .mapToObj(client -> Caller.CLIENT.mapOn(cluster, client % 3 + 1))
                             .toList()
                             .stream()
                             .map(map -> new Counter(cluster, map))
                             .toList();
 
-                    cluster.runFor(Duration.ofSeconds(15));
+            cluster.runFor(Duration.ofSeconds(15));
 
-                    assertThat(counters).allSatisfy(counter -> {
-                        assertThat(counter.failures).isEmpty();
-                        assertThat(counter.results).hasSizeGreaterThan(10);
-                        assertThat(counter.longest).isLessThan(Duration.ofSeconds(2));
-                    });
-                    assertThat(counters).flatMap(counter -> counter.results).doesNotHaveDuplicates();
-                });
+            assertThat(counters).allSatisfy(counter -> {
+                assertThat(counter.failures).isEmpty();
+                assertThat(counter.results).hasSizeGreaterThan(10);
+                assertThat(counter.longest).isLessThan(Duration.ofSeconds(2));
+            });
+            assertThat(counters).flatMap(counter -> counter.results).doesNotHaveDuplicates();
+        });
     }
 
     @Test

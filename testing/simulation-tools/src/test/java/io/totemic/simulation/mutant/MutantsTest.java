@@ -55,8 +55,9 @@ final class MutantsTest {
             final Path classes = Files.createDirectory(directory.resolve(mutant.name()));
             compiler.compile(mutant, classes);
             try (Stream<Path> compiled = Files.walk(classes)) {
-                assertThat(compiled).as(mutant.name()).anyMatch(path -> path.toString()
-                        .endsWith(".class"));
+                assertThat(compiled)
+                        .as(mutant.name())
+                        .anyMatch(path -> path.toString().endsWith(".class"));
             }
         }
     }

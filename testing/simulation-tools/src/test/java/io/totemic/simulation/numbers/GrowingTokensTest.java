@@ -38,6 +38,7 @@ final class GrowingTokensTest {
     private static final Seeds TWO =
             Seeds.ofNodes(2).count(1).totem("quorum.two_node", "1").totem("quorum.wait_for_all", "0");
 
+    @SuppressWarnings("InlineFormatString") // the text is too long to stand in its call
     private static final String ONLY_NODE_THREE = """
             totem {
               version: 2

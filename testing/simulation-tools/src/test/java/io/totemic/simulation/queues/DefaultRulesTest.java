@@ -155,7 +155,10 @@ final class DefaultRulesTest {
 
         shop.run(SECOND.multipliedBy(25));
 
-        assertThat(shop.dead()).singleElement().satisfies(dead -> assertThat(dead.error())
-                .endsWith("xx (stands for 3 dead runs, due from 2030-06-01T02:00:00Z to 2030-06-01T02:00:10Z)"));
+        assertThat(shop.dead())
+                .singleElement()
+                .satisfies(dead -> assertThat(dead.error())
+                        .endsWith(
+                                "xx (stands for 3 dead runs, due from 2030-06-01T02:00:00Z to 2030-06-01T02:00:10Z)"));
     }
 }

@@ -220,7 +220,7 @@ final class DeployedSchedulesTest {
         declare(instance.apply(2), ofWeb);
         assertThat(schedules()).endsWith("settle 0,10,20 0 2 * * * suspended");
         assertThat(shop.await(shop.on(1).counts()).ready()).isZero();
-        final var unused = worker.get();
+        final var _ = worker.get();
         shop.run(SECOND.multipliedBy(5));
 
         assertThat(runs).containsExactly("2030-06-03T02:00:00Z and 2");

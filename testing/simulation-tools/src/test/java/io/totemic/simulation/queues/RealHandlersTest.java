@@ -93,11 +93,14 @@ final class RealHandlersTest {
     @SimulatedTest(nodes = 3, seeds = 1)
     void shouldKeepABacklogOfBadJobsUntilOthersSucceedAndThenComeToAnEnd(final SimulatedCluster cluster) {
         open(cluster);
-        List.of(1, 2, 3).forEach(node -> shop.on(node)
-                .consumeAsync(
-                        2,
-                        Redelivery.DEFAULT.withMaxAttempts(5),
-                        job -> job.value().startsWith("bad") ? failure() : CompletableFuture.completedFuture(null)));
+        List.of(1, 2, 3)
+                .forEach(node -> shop.on(node)
+                        .consumeAsync(
+                                2,
+                                Redelivery.DEFAULT.withMaxAttempts(5),
+                                job -> job.value().startsWith("bad")
+                                        ? failure()
+                                        : CompletableFuture.completedFuture(null)));
         IntStream.range(0, 300).forEach(number -> shop.on(1).put("bad " + number));
 
         shop.run(Duration.ofSeconds(35));
@@ -122,7 +125,7 @@ final class RealHandlersTest {
             final CompletableFuture<Void> end = new CompletableFuture<>();
             instance.totemic().queue("jobs", String.class).consumeAsync(4, Redelivery.RENEWING, job -> {
                 if (job.id().equals("fatal")) {
-                    final var unused = shop.work(SECOND).thenRun(() -> end.complete(null));
+                    final var _ = shop.work(SECOND).thenRun(() -> end.complete(null));
                     return new CompletableFuture<>();
                 }
                 return shop.work(SECOND.multipliedBy(5));
@@ -175,8 +178,9 @@ final class RealHandlersTest {
 
         shop.run(Duration.ofMinutes(6));
 
-        assertThat(runs).singleElement().satisfies(run -> assertThat(run.whenAcknowledged())
-                .isCompleted());
+        assertThat(runs)
+                .singleElement()
+                .satisfies(run -> assertThat(run.whenAcknowledged()).isCompleted());
     }
 
     @SimulatedTest(nodes = 3, seeds = 4)
@@ -242,11 +246,14 @@ final class RealHandlersTest {
         open(cluster);
         final boolean givesUp = cluster.seed() % 2 == 0;
         final AtomicInteger runs = new AtomicInteger();
-        shop.on(2).consumeAsync(4, Redelivery.RENEWING, job -> shop.work(
-                        SECOND.multipliedBy(runs.incrementAndGet() == 1 ? 10 : 0))
-                .thenCompose(done -> givesUp
-                        ? job.extend(MINUTE).exceptionally(notDone -> false)
-                        : CompletableFuture.completedFuture(true)));
+        shop.on(2)
+                .consumeAsync(
+                        4,
+                        Redelivery.RENEWING,
+                        job -> shop.work(SECOND.multipliedBy(runs.incrementAndGet() == 1 ? 10 : 0))
+                                .thenCompose(done -> givesUp
+                                        ? job.extend(MINUTE).exceptionally(notDone -> false)
+                                        : CompletableFuture.completedFuture(true)));
         shop.on(1).put("slow", "");
         shop.run(SECOND);
         cluster.partition(SimulatedCluster.nodes(2), SimulatedCluster.nodes(1, 3));
@@ -302,7 +309,7 @@ final class RealHandlersTest {
             while (!dying.isEmpty()) {
                 final int node = dying.remove();
                 cluster.kill(node);
-                final var unused = shop.work(Duration.ofSeconds(20)).thenRun(() -> {
+                final var _ = shop.work(Duration.ofSeconds(20)).thenRun(() -> {
                     cluster.restart(node);
                     consume.accept(node);
                 });

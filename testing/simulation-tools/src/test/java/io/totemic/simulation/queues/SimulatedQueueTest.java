@@ -140,7 +140,7 @@ final class SimulatedQueueTest {
     @SimulatedTest(seeds = 3)
     void shouldCountTheLossOfANodeButNoPlannedEnd(final SimulatedCluster given) {
         start(given);
-        final var unused = occupy(first);
+        final var _ = occupy(first);
         second.consume(1, delivered::add);
 
         switch ((int) (cluster.seed() % 3)) {
@@ -162,7 +162,7 @@ final class SimulatedQueueTest {
     void shouldCountTheLossOfAClientOrOfItsOnlyNodeButNoClosing(final SimulatedCluster given) {
         start(given);
         final SimulatedClient client = cluster.client(3);
-        final var unused = occupy(client.totemic().queue("it", String.class));
+        final var _ = occupy(client.totemic().queue("it", String.class));
         second.consume(1, delivered::add);
 
         switch ((int) (cluster.seed() % 4)) {
@@ -191,7 +191,7 @@ final class SimulatedQueueTest {
     @SimulatedTest(seeds = 1)
     void shouldKeepAnExtendedClaimAndTellOfItsEnd(final SimulatedCluster given) {
         start(given);
-        final var unused = occupy(first);
+        final var _ = occupy(first);
         final Job<String> job = delivered.get(0);
 
         assertThat(await(job.extend(Duration.ofSeconds(50)))).isTrue();
@@ -316,9 +316,11 @@ final class SimulatedQueueTest {
 
     @SimulatedTest(seeds = 1)
     void shouldStayWithinTheSmallestBudgetAndDrainWhileItIsFull(final SimulatedCluster given) {
-        given.start().all().forEach(node -> NodeServices.of(given.totemic(node.value()))
-                .budget()
-                .limitTo(node.value() == 3 ? 4_000_000 : 64_000_000));
+        given.start()
+                .all()
+                .forEach(node -> NodeServices.of(given.totemic(node.value()))
+                        .budget()
+                        .limitTo(node.value() == 3 ? 4_000_000 : 64_000_000));
         start(given);
         final String large = "x".repeat(200_000);
 

@@ -92,8 +92,9 @@ final class BlockedReplicaTest {
 
             cluster.unblockReplicas(sick);
             assertThat(valueOn(sick)).isEqualTo("newer");
-            cluster.runFor(A_WHILE).all().forEach(node -> assertThat(sickOn(node.value()))
-                    .isEmpty());
+            cluster.runFor(A_WHILE)
+                    .all()
+                    .forEach(node -> assertThat(sickOn(node.value())).isEmpty());
         });
     }
 
@@ -252,9 +253,12 @@ final class BlockedReplicaTest {
 
     @Test
     void shouldNotKeepItsNodeFromLeaving() {
-        check(3, IN_MEMORY, () -> cluster.blockReplicas(3)
-                .leave(3)
-                .runUntil(() -> !cluster.view(3).isUp(), LIMIT));
+        check(
+                3,
+                IN_MEMORY,
+                () -> cluster.blockReplicas(3)
+                        .leave(3)
+                        .runUntil(() -> !cluster.view(3).isUp(), LIMIT));
     }
 
     @Test

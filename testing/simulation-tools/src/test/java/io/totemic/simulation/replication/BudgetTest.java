@@ -210,8 +210,9 @@ final class BudgetTest {
             }
             for (final ReplicatedMap<Integer, byte[]> replica : maps.get(i)) {
                 final var map = cluster.await(replica.read(), A_WHILE);
-                assertThat(IntStream.range(0, 45).boxed().filter(key -> map.get(key)
-                                .isPresent()))
+                assertThat(IntStream.range(0, 45)
+                                .boxed()
+                                .filter(key -> map.get(key).isPresent()))
                         .containsExactlyInAnyOrderElementsOf(confirmed);
             }
         }

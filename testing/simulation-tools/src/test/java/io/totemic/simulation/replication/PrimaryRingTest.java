@@ -166,8 +166,9 @@ final class PrimaryRingTest {
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
-            cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
-                    .reconfigure(config(options + ", totem.token = 5000")));
+            cluster.all()
+                    .forEach(node -> NodeServices.of(cluster.totemic(node.value()))
+                            .reconfigure(config(options + ", totem.token = 5000")));
             cluster.runFor(A_WHILE).crash(2).awaitRing(A_WHILE, 1).runFor(Duration.ofSeconds(10));
             final CompletionStage<Attempt> early =
                     LockType.handleOf(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ZERO);
@@ -187,8 +188,9 @@ final class PrimaryRingTest {
         Seeds.ofCluster(config(options)).count(2).check(given -> {
             start(given);
             assertThat(acquire(2)).isInstanceOf(Held.class);
-            cluster.all().forEach(node -> NodeServices.of(cluster.totemic(node.value()))
-                    .reconfigure(config(options + ", totem.token = 5000")));
+            cluster.all()
+                    .forEach(node -> NodeServices.of(cluster.totemic(node.value()))
+                            .reconfigure(config(options + ", totem.token = 5000")));
             final CompletionStage<Attempt> waiting =
                     LockType.handleOf(tables.on(1)).acquire("a", EXCLUSIVE, Duration.ofHours(1));
             final Duration crashedAt = cluster.runFor(A_WHILE).crash(2).now();

@@ -155,8 +155,9 @@ public final class BudgetScenario extends Scenario {
             shops.askAll("EMPTY");
             claimEmpty(shops, empty);
             report().claim(
-                            shops.lives().stream().noneMatch(life -> String.join("", life.log())
-                                    .contains("OutOfMemoryError")),
+                            shops.lives().stream()
+                                    .noneMatch(
+                                            life -> String.join("", life.log()).contains("OutOfMemoryError")),
                             "no node ran out of memory");
         }
     }

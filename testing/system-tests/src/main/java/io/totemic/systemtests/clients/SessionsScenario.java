@@ -42,6 +42,7 @@ public final class SessionsScenario extends Scenario {
     private static final String BALANCER = "https://127.0.0.1:7627";
 
     /** As docs/reference/keepers.md has it. */
+    @SuppressWarnings("InlineFormatString") // the text is too long to stand in its call
     private static final String HAPROXY = """
             listen totemic
                 mode tcp

@@ -162,8 +162,10 @@ public abstract class Cluster implements AutoCloseable {
     public final RingLog.Installed awaitRing(final List<Integer> nodes) throws InterruptedException {
         final long endNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(limitS);
         while (true) {
-            final Collection<RingLog.Installed> rings = awaitLog(nodes, "a ring of " + nodes, log -> log.installed()
-                            .filter(ring -> ring.members().equals(nodes)))
+            final Collection<RingLog.Installed> rings = awaitLog(
+                            nodes,
+                            "a ring of " + nodes,
+                            log -> log.installed().filter(ring -> ring.members().equals(nodes)))
                     .values();
             if (rings.stream().distinct().count() == 1) {
                 return rings.iterator().next();
@@ -175,9 +177,12 @@ public abstract class Cluster implements AutoCloseable {
     /** Waits until each running node is a member of a group that has as many members as there are running nodes. */
     public final void awaitGroup() throws InterruptedException {
         final String size = String.valueOf(running().size());
-        awaitEach(running(), "seen a group of " + size, process -> process.last("GROUP")
-                .filter(line -> line.text(0).equals(size))
-                .isPresent());
+        awaitEach(
+                running(),
+                "seen a group of " + size,
+                process -> process.last("GROUP")
+                        .filter(line -> line.text(0).equals(size))
+                        .isPresent());
     }
 
     private void awaitEach(final List<Integer> nodes, final String what, final Predicate<NodeProcess> isTrue)

@@ -39,6 +39,7 @@ public class Ring extends Cluster {
     }
 
     /** On these hosts, with this configuration. */
+    @SuppressWarnings("this-escape") // the method is final, and its folder is ready
     public Ring(final RingOptions options, final Hosts hosts, final int nodeCount, final CorosyncConf configuration) {
         super(options.isKept(), LIMIT_S);
         this.options = options;

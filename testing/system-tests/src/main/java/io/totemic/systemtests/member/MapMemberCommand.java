@@ -126,10 +126,12 @@ public final class MapMemberCommand implements Callable<Integer> {
         }
         final StringBuilder line = new StringBuilder("COUNTS");
         for (final ReplicatedMap<String, Long> map : maps) {
-            map.read().toCompletableFuture().get().toMap().forEach((key, entry) -> line.append(' ')
-                    .append(key)
-                    .append(' ')
-                    .append(entry.value()));
+            map.read()
+                    .toCompletableFuture()
+                    .get()
+                    .toMap()
+                    .forEach((key, entry) ->
+                            line.append(' ').append(key).append(' ').append(entry.value()));
         }
         Child.report(line.toString());
     }

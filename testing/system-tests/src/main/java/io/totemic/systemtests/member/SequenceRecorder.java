@@ -114,7 +114,7 @@ final class SequenceRecorder implements MemberListener {
         hash.mix(((long) node << Integer.SIZE) | (delivered.position().seq() & 0xFFFF_FFFFL));
         hash.mix(checksum.getValue());
         messages++;
-        final LastOf last = senders.computeIfAbsent(node, unused -> new LastOf());
+        final LastOf last = senders.computeIfAbsent(node, _ -> new LastOf());
         if (last.isFollowed && last.life == life && last.number + 1 != number) {
             faults++;
             parent.accept("FAULT " + node + " " + last.number + " " + number + " "

@@ -63,8 +63,9 @@ final class HeavyLoad {
 
     /** Returns the number of entries written. */
     long fillLargeMap() throws InterruptedException {
-        return callWhile(key -> key < LARGE_MAP_BYTES / BYTES, key -> large.put(key, new byte[BYTES])
-                .thenApply(version -> true));
+        return callWhile(
+                key -> key < LARGE_MAP_BYTES / BYTES,
+                key -> large.put(key, new byte[BYTES]).thenApply(version -> true));
     }
 
     private static long callWhile(final IntPredicate isWanted, final IntFunction<CompletionStage<Boolean>> call)

@@ -24,7 +24,6 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -111,7 +110,7 @@ public final class Archive {
             write(confirmed.get()).join();
             confirmed.incrementAndGet();
         };
-        final Future<?> unused = Executors.newSingleThreadScheduledExecutor()
+        final var _ = Executors.newSingleThreadScheduledExecutor()
                 .scheduleAtFixedRate(load, 0, LOAD_PAUSE_MS, TimeUnit.MILLISECONDS);
         return entries;
     }

@@ -77,8 +77,11 @@ final class RoleSite extends Cluster {
     /** Waits until these nodes have equal shares of the active roles and, if there are several, of the standbys. */
     void awaitBalance(final List<Integer> nodes) throws InterruptedException {
         final int share = RoleApplication.WORKLOADS.size() / nodes.size();
-        awaitWhileAlive(nodes, "the roles are not balanced", () -> nodes.stream()
-                .allMatch(node -> workOf(node, RoleApplication.ACTIVE).size() == share
-                        && workOf(node, RoleApplication.STANDBY).size() == (nodes.size() > 1 ? share : 0)));
+        awaitWhileAlive(
+                nodes,
+                "the roles are not balanced",
+                () -> nodes.stream()
+                        .allMatch(node -> workOf(node, RoleApplication.ACTIVE).size() == share
+                                && workOf(node, RoleApplication.STANDBY).size() == (nodes.size() > 1 ? share : 0)));
     }
 }

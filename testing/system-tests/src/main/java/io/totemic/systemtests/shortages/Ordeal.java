@@ -161,10 +161,11 @@ final class Ordeal {
     }
 
     private boolean hasMembers(final int members) {
-        return List.of(host(1), host(VICTIM)).stream().allMatch(host -> host.witness()
-                .last("MEMBERS")
-                .filter(line -> line.number(0) == members)
-                .isPresent());
+        return List.of(host(1), host(VICTIM)).stream()
+                .allMatch(host -> host.witness()
+                        .last("MEMBERS")
+                        .filter(line -> line.number(0) == members)
+                        .isPresent());
     }
 
     private boolean isVictimLost() {
@@ -178,16 +179,20 @@ final class Ordeal {
 
     private boolean isHeard(final int sender, final int receiver, final int bytes) throws InterruptedException {
         return tell(sender, "send " + bytes)
-                && await(limitS, () -> host(receiver).witness().reported("HEARD").stream()
-                        .anyMatch(line -> line.number(0) == sender && line.number(1) == bytes));
+                && await(
+                        limitS,
+                        () -> host(receiver).witness().reported("HEARD").stream()
+                                .anyMatch(line -> line.number(0) == sender && line.number(1) == bytes));
     }
 
     private boolean isAnswered() throws InterruptedException {
         final NodeProcess client = host(VICTIM).witness();
         return tell(VICTIM, "ask")
-                && await(limitS, () -> client.last("ASKED")
-                        .filter(line -> line.number(0) == 0)
-                        .isPresent());
+                && await(
+                        limitS,
+                        () -> client.last("ASKED")
+                                .filter(line -> line.number(0) == 0)
+                                .isPresent());
     }
 
     private boolean tell(final int node, final String command) {

@@ -84,8 +84,10 @@ public final class DisksScenario extends SickScenario {
             members.awaitMembers();
             daemon.configure(2, on(disk, configuration(hosts, 3)));
             daemon.startNode(2);
-            daemon.awaitLog(List.of(2), "a ring of all", log -> log.installed()
-                    .filter(ring -> ring.members().equals(daemon.nodes())));
+            daemon.awaitLog(
+                    List.of(2),
+                    "a ring of all",
+                    log -> log.installed().filter(ring -> ring.members().equals(daemon.nodes())));
             claimStatus(daemon, 2, 0, "");
             final Traffic traffic = new Traffic(members, report());
             traffic.write(300, 100);
@@ -134,9 +136,12 @@ public final class DisksScenario extends SickScenario {
                 ring.process(1).ask("MEASURE", "MEASURING");
                 ring.stop(2, END_LIMIT_S);
                 ring.startMember(2);
-                ring.awaitLog(List.of(1, 2, 3), "a quorate ring of the healthy nodes", log -> log.installed()
-                        .filter(installed ->
-                                installed.isQuorate() && installed.members().containsAll(List.of(1, 2, 3))));
+                ring.awaitLog(
+                        List.of(1, 2, 3),
+                        "a quorate ring of the healthy nodes",
+                        log -> log.installed()
+                                .filter(installed -> installed.isQuorate()
+                                        && installed.members().containsAll(List.of(1, 2, 3))));
                 TimeUnit.SECONDS.sleep(FROZEN_S);
                 traffic.claimDelivered(List.of(1, 3), List.of(1, 3));
                 final Histogram latencies = Histograms.create();

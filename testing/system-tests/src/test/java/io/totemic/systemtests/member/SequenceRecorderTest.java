@@ -75,8 +75,9 @@ final class SequenceRecorderTest {
     void shouldReportASegmentWithItsCompanionsWhenTheRingChanges() {
         recorder.onEvents(twoRings(nodes(1, 2), 2));
 
-        assertThat(reported("SEGMENT")).singleElement().satisfies(line -> assertThat(line)
-                .startsWith("SEGMENT 1.8 2.c/1,2 3 "));
+        assertThat(reported("SEGMENT"))
+                .singleElement()
+                .satisfies(line -> assertThat(line).startsWith("SEGMENT 1.8 2.c/1,2 3 "));
         assertThat(reported("FAULT")).isEmpty();
     }
 

@@ -10,9 +10,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.InputFormat;
-import com.networknt.schema.JsonSchema;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +43,7 @@ final class DescribedRoutes {
 
     private final HttpClient client =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Map<JsonNode, JsonSchema> schemas = new HashMap<>();
+    private final Map<JsonNode, Schema> schemas = new HashMap<>();
     private final String token;
     private final JsonNode document;
 
@@ -129,11 +129,12 @@ final class DescribedRoutes {
                 .isEmpty();
     }
 
-    private JsonSchema compile(final JsonNode schema) {
+    private Schema compile(final JsonNode schema) {
         // References in the schema point into the document.
         final ObjectNode whole = schema.deepCopy();
         whole.set("components", document.get("components"));
-        return JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(withoutFurtherFields(whole));
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
+                .getSchema(withoutFurtherFields(whole).toString());
     }
 
     HttpResponse<InputStream> send(final String method, final String url, final String accepted, final String body)

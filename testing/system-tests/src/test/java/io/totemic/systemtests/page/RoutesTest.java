@@ -228,8 +228,11 @@ final class RoutesTest {
 
     private void awaitAll() throws InterruptedException {
         for (final int node : ring.nodes()) {
-            ring.awaitLog(List.of(node), "that it serves", log -> Optional.of(log)
-                    .filter(any -> hasLogged(node, "HTTP on") && hasLogged(node, "Clients of Corosync")));
+            ring.awaitLog(
+                    List.of(node),
+                    "that it serves",
+                    log -> Optional.of(log)
+                            .filter(any -> hasLogged(node, "HTTP on") && hasLogged(node, "Clients of Corosync")));
         }
         ring.awaitRing();
     }

@@ -351,7 +351,7 @@ public final class KeyAgreement implements KeyCore {
     private void retire(final int keyId, final Effects<KeyEffect> out) {
         state = new KeyState(state.activation(), state.active(), keyId);
         out.add(new KeyEffect.Store(state));
-        if (live.remove((Integer) keyId)) {
+        if (live.remove(/* element */ (Integer) keyId)) {
             out.add(new KeyEffect.Drop(keyId));
             out.add(new KeyEffect.Log(false, "dropped " + name(keyId) + ", only " + names(live) + " is accepted"));
         }

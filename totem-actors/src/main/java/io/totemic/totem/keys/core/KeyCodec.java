@@ -74,14 +74,13 @@ final class KeyCodec {
     static KeyMessage decode(final byte[] body) {
         final ByteBuffer bytes = over(body);
         try {
-            final KeyMessage message =
-                    switch (bytes.get()) {
-                        case TOLD -> received(bytes);
-                        case ACTIVATE -> new KeyMessage.Activate(id(bytes), bytes.getInt());
-                        case RETIRE -> new KeyMessage.Retire(id(bytes), bytes.getInt());
-                        case OFFERED -> new KeyMessage.Offered(id(bytes), bytes.get() & 0xFF, bytes.get() != 0);
-                        default -> null;
-                    };
+            final KeyMessage message = switch (bytes.get()) {
+                case TOLD -> received(bytes);
+                case ACTIVATE -> new KeyMessage.Activate(id(bytes), bytes.getInt());
+                case RETIRE -> new KeyMessage.Retire(id(bytes), bytes.getInt());
+                case OFFERED -> new KeyMessage.Offered(id(bytes), bytes.get() & 0xFF, bytes.get() != 0);
+                default -> null;
+            };
             return bytes.hasRemaining() ? null : message;
         } catch (final BufferUnderflowException tooShort) {
             return null;

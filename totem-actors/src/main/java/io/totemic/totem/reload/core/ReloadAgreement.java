@@ -169,22 +169,23 @@ public final class ReloadAgreement {
     /** A message of {@code sender}, at its place in the order. */
     public void onMessage(final NodeId sender, final byte[] body, final long nowNs, final Effects<ReloadEffect> out) {
         final ReloadMessage message = ReloadCodec.decode(body);
-        if (message instanceof ReloadMessage.Request request) {
-            onRequest(sender, request, nowNs, out);
-        } else if (message instanceof ReloadMessage.Report report) {
-            if (round != null && round.isFor(report.reload())) {
-                round.reports.put(sender, report);
-                if (round.reports.size() == configuration.members().size()) {
-                    decide(out);
+        switch (message) {
+            case ReloadMessage.Request request -> onRequest(sender, request, nowNs, out);
+            case ReloadMessage.Report report -> {
+                if (round != null && round.isFor(report.reload())) {
+                    round.reports.put(sender, report);
+                    if (round.reports.size() == configuration.members().size()) {
+                        decide(out);
+                    }
                 }
             }
-        } else if (message instanceof ReloadMessage.Cancel cancel) {
-            if (round != null && round.isFor(cancel.reload())) {
-                final NodeSet silent = configuration.members().minus(NodeSet.copyOf(round.reports.keySet()));
-                end("nodes " + silent + " have not read their files in time; check their disks, or stop them", out);
+            case ReloadMessage.Cancel cancel -> {
+                if (round != null && round.isFor(cancel.reload())) {
+                    final NodeSet silent = configuration.members().minus(NodeSet.copyOf(round.reports.keySet()));
+                    end("nodes " + silent + " have not read their files in time; check their disks, or stop them", out);
+                }
             }
-        } else {
-            droppedMessages++;
+            case null, default -> droppedMessages++;
         }
     }
 

@@ -81,17 +81,15 @@ final class ReloadCodec {
     static ReloadMessage decode(final byte[] body) {
         final ByteBuffer bytes = over(body);
         try {
-            final ReloadMessage message =
-                    switch (bytes.get()) {
-                        case LAST -> new ReloadMessage.Last(reload(bytes));
-                        case REQUEST -> new ReloadMessage.Request(bytes.getInt(), "");
-                        case REPORT -> new ReloadMessage.Report(reload(bytes), reason(bytes), "");
-                        case CANCEL -> new ReloadMessage.Cancel(reload(bytes));
-                        case REPORT_OF_SHARED ->
-                            new ReloadMessage.Report(reload(bytes), reason(part(bytes)), text(bytes));
-                        case REQUEST_WITH_PROPOSAL -> new ReloadMessage.Request(bytes.getInt(), text(bytes));
-                        default -> null;
-                    };
+            final ReloadMessage message = switch (bytes.get()) {
+                case LAST -> new ReloadMessage.Last(reload(bytes));
+                case REQUEST -> new ReloadMessage.Request(bytes.getInt(), "");
+                case REPORT -> new ReloadMessage.Report(reload(bytes), reason(bytes), "");
+                case CANCEL -> new ReloadMessage.Cancel(reload(bytes));
+                case REPORT_OF_SHARED -> new ReloadMessage.Report(reload(bytes), reason(part(bytes)), text(bytes));
+                case REQUEST_WITH_PROPOSAL -> new ReloadMessage.Request(bytes.getInt(), text(bytes));
+                default -> null;
+            };
             return bytes.hasRemaining() ? null : message;
         } catch (final BufferUnderflowException | IllegalArgumentException notAMessage) {
             return null;

@@ -21,12 +21,11 @@ public final class CmapLine {
 
     /** The line of a change. */
     public static String of(final CmapChange change, final CmapFormat format) {
-        final String event =
-                switch (change.event()) {
-                    case CmapTracker.ADD -> "create";
-                    case CmapTracker.DELETE -> "delete";
-                    default -> "modify";
-                };
+        final String event = switch (change.event()) {
+            case CmapTracker.ADD -> "create";
+            case CmapTracker.DELETE -> "delete";
+            default -> "modify";
+        };
         final CmapValue value = change.value() == null ? change.oldValue() : change.value();
         if (format.isJson()) {
             final Map<String, Object> fields = JsonText.fields("event", event);

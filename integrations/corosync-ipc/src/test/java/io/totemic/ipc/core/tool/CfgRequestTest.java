@@ -40,9 +40,11 @@ class CfgRequestTest {
         assertThat(parse("--force -H")).isEqualTo(new CfgRequest.ShutDown(true));
         assertThat(parse("-i 7 --sta -h -b")).isEqualTo(new CfgRequest.ShowLinks(true, false));
         assertThat(parse("--addr 2 --json")).isEqualTo(new CfgRequest.ShowAddress(2, true));
-        assertThat(parse("-- -s")).isInstanceOfSatisfying(CfgRequest.Answered.class, help -> assertThat(
-                        help.answer().output())
-                .startsWith("corosync-cfgtool [[-i <interface ip>] [-b] -s] "));
+        assertThat(parse("-- -s"))
+                .isInstanceOfSatisfying(
+                        CfgRequest.Answered.class,
+                        help -> assertThat(help.answer().output())
+                                .startsWith("corosync-cfgtool [[-i <interface ip>] [-b] -s] "));
     }
 
     @ParameterizedTest

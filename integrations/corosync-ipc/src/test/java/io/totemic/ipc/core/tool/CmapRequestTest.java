@@ -42,10 +42,12 @@ class CmapRequestTest {
                         new CmapRequest.Call(Action.LIST, false, new CmapFormat(true, true, true), List.of("totem.")));
         assertThat(parse("-C knet a.b"))
                 .isEqualTo(new CmapRequest.Call(Action.CLEAR, true, PLAIN, List.of("stats.clear.knet")));
-        assertThat(parse("-h -z")).isInstanceOfSatisfying(CmapRequest.Answered.class, help -> assertThat(
-                        help.answer().output())
-                .startsWith("\nusage:  corosync-cmapctl [-b] ")
-                .contains(" variables used by corosync. \n          A 'stats' map is also"));
+        assertThat(parse("-h -z"))
+                .isInstanceOfSatisfying(
+                        CmapRequest.Answered.class,
+                        help -> assertThat(help.answer().output())
+                                .startsWith("\nusage:  corosync-cmapctl [-b] ")
+                                .contains(" variables used by corosync. \n          A 'stats' map is also"));
     }
 
     /** The node gives no answer to these, so clients that only print answers leave them to ToolClient. */

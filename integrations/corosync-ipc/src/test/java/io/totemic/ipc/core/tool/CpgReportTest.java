@@ -51,9 +51,10 @@ class CpgReportTest {
         assertThat(CpgRequest.parse(List.of("-nx", "-h")))
                 .isEqualTo(new CpgRequest.Answered(ToolAnswer.failed("corosync-cpgtool: invalid option -- 'x'\n")));
         assertThat(CpgRequest.parse(List.of("foo", "-h", "-x")))
-                .isInstanceOfSatisfying(CpgRequest.Answered.class, help -> assertThat(
-                                help.answer().output())
-                        .startsWith("corosync-cpgtool [-d delimiter] [-e] [-n] [-h]\n\nA tool"));
+                .isInstanceOfSatisfying(
+                        CpgRequest.Answered.class,
+                        help -> assertThat(help.answer().output())
+                                .startsWith("corosync-cpgtool [-d delimiter] [-e] [-n] [-h]\n\nA tool"));
     }
 
     private static String output(final String... arguments) {

@@ -38,11 +38,15 @@ class QuorumRequestTest {
     void shouldDoTheLastOfSeveralActions() {
         assertThat(parse("-s -v 2 -n 4294967295")).isEqualTo(new QuorumRequest.SetVotes(-1, 2));
         assertThat(parse("-v1 -e3 extra")).isEqualTo(new QuorumRequest.SetExpectedVotes(3));
-        assertThat(parse("-f -ls")).isInstanceOfSatisfying(QuorumRequest.Show.class, show -> assertThat(show.isWhole())
-                .isTrue());
-        assertThat(parse("-s -h")).isInstanceOfSatisfying(QuorumRequest.Answered.class, help -> assertThat(
-                        help.answer().output())
-                .startsWith("usage: \ncorosync-quorumtool <options>\n\n  options:\n\n  -s   "));
+        assertThat(parse("-f -ls"))
+                .isInstanceOfSatisfying(
+                        QuorumRequest.Show.class,
+                        show -> assertThat(show.isWhole()).isTrue());
+        assertThat(parse("-s -h"))
+                .isInstanceOfSatisfying(
+                        QuorumRequest.Answered.class,
+                        help -> assertThat(help.answer().output())
+                                .startsWith("usage: \ncorosync-quorumtool <options>\n\n  options:\n\n  -s   "));
     }
 
     @Test

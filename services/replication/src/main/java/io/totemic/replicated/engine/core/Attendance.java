@@ -107,6 +107,7 @@ final class Attendance {
         return Set.copyOf(slowSources);
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     List<SickNode> sickNodes() {
         if (aside.isEmpty() && stalled.isEmpty() && troubles.isEmpty()) {
             // This is asked after each message.

@@ -57,13 +57,12 @@ public final class TotemicMemberCommand implements Callable<Integer> {
                 ManagementSettings.parse(http),
                 Instrumentation.NONE.aroundLinks(this::timed));
         final MemberLoop loop = new MemberLoop(nodeId);
-        final ByteGroup group =
-                switch (listener) {
-                    case "actor" -> joinWithActor(node, loop);
-                    case "thread" -> joinWithCallback(node, loop, Child.listenerThread());
-                    case "loop" -> joinWithCallback(node, loop, Runnable::run);
-                    default -> throw new ScenarioFailure("--listener must be actor, thread or loop");
-                };
+        final ByteGroup group = switch (listener) {
+            case "actor" -> joinWithActor(node, loop);
+            case "thread" -> joinWithCallback(node, loop, Child.listenerThread());
+            case "loop" -> joinWithCallback(node, loop, Runnable::run);
+            default -> throw new ScenarioFailure("--listener must be actor, thread or loop");
+        };
         final RingLoop ringLoop = RingLoop.of(node.system());
         loop.obey(
                 new TotemicGroup(group, loop),

@@ -114,7 +114,7 @@ public final class ScenarioGenerator {
         final List<Integer> listed = new ArrayList<>();
         final int count = random.nextInt(1, nodes + 1);
         while (listed.size() < count) {
-            listed.add(all.remove(random.nextInt(all.size())));
+            listed.add(all.remove(/* index */ random.nextInt(all.size())));
         }
         return listed.stream().map(String::valueOf).collect(Collectors.joining(" "));
     }

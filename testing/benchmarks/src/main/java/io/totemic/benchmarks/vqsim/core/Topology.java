@@ -61,12 +61,12 @@ public final class Topology {
             renewed.add(up.partition());
         } else if (step instanceof Step.Down down) {
             final int partition = partitionOf(down.node());
-            members.get(partition).remove((Integer) down.node());
+            members.get(partition).remove(/* element */ (Integer) down.node());
             renewed.add(partition);
         } else {
             if (step instanceof Step.Move move) {
                 for (final int node : move.nodes()) {
-                    members.get(partitionOf(node)).remove((Integer) node);
+                    members.get(partitionOf(node)).remove(/* element */ (Integer) node);
                     members.get(move.partition()).add(node);
                 }
             } else if (step instanceof Step.Join join) {

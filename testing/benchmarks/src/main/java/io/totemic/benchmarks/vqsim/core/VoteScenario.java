@@ -31,11 +31,13 @@ public record VoteScenario(VoteConfiguration configuration, List<Step> steps) {
         final StringBuilder text = new StringBuilder("votes");
         configuration.votes().forEach(votes -> text.append(' ').append(votes));
         text.append('\n');
-        configuration.options().forEach((key, value) -> text.append("option ")
-                .append(key)
-                .append(' ')
-                .append(value)
-                .append('\n'));
+        configuration
+                .options()
+                .forEach((key, value) -> text.append("option ")
+                        .append(key)
+                        .append(' ')
+                        .append(value)
+                        .append('\n'));
         steps.forEach(step -> text.append(step).append('\n'));
         return text.toString();
     }

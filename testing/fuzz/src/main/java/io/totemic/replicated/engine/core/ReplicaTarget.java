@@ -53,9 +53,11 @@ public final class ReplicaTarget implements FuzzTarget {
                 if (transfer.onChunk(chunk)) {
                     final byte[] content = transfer.content().takeRest();
                     Expect.that(content.length == deliveredBytes, "a complete state is what its chunks are");
-                    LogTail.Received.decode(content).ifPresent(tail -> tail.after(tail.end())
-                            .ifPresent(last -> Expect.that(
-                                    last.end().equals(tail.end()), "skipping entries does not change their end")));
+                    LogTail.Received.decode(content)
+                            .ifPresent(tail -> tail.after(tail.end())
+                                    .ifPresent(last -> Expect.that(
+                                            last.end().equals(tail.end()),
+                                            "skipping entries does not change their end")));
                     transfer = new SnapshotTransfer(ROUND, SOURCE, true);
                     deliveredBytes = 0;
                 }
