@@ -11,8 +11,8 @@ import java.util.HexFormat;
  * place of a command that was answered as done is smaller than that of any command that was given after the answer.
  *
  * @param life number of the life of the state machine; a new life begins only when earlier state may have been lost
- * @param index grows by one with each command and each agreement; a later life on the same ring starts with a greater
- *     number
+ * @param index grows by one with each command and each agreement. It skips ahead when all replicas have restarted, and
+ *     when a later life begins
  */
 public record Place(long life, long index) implements Comparable<Place> {
 

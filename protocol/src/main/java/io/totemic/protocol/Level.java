@@ -92,6 +92,12 @@ public enum Level {
         return this != V0_6;
     }
 
+    /** Whether a state that goes on from the disks alone skips the places that reverted disks may have lost. */
+    @MixedWith(V0_6)
+    public boolean skipsPlacesOnResume() {
+        return this != V0_6;
+    }
+
     /** The release, such as {@code 0.7}. */
     @Override
     public String toString() {

@@ -174,10 +174,15 @@ public record TopicState(
         }
         final boolean isNewLife = place.life() != last.life() || place.index() - last.index() > SKIPPED_BY_NEW_LIFE;
         if (!isNewLife) {
-            return new TopicState(log, configured, tick, place, place, confirmed, starts);
+            return resumed(place);
         }
         return new TopicState(
                 logOfNewLife(place), configured, tick, place, place, tracksConfirmed() ? place : Place.NONE, starts);
+    }
+
+    /** The same life goes on at this place, however far ahead that is. */
+    public TopicState resumed(final Place place) {
+        return new TopicState(log, configured, tick, place, place, confirmed, starts);
     }
 
     /** Events that may be unconfirmed get the places up to the first of the new life, which no command has had. */

@@ -11,6 +11,7 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.engine.HostingMachine;
 import io.totemic.replicated.engine.TimedMachine;
+import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.replicated.engine.core.Timed;
 import io.totemic.spi.Content;
 import io.totemic.topic.core.EventLog;
@@ -55,7 +56,7 @@ final class TopicMachine
 
     @Override
     public TopicState retain(final TopicState state, final SortedSet<GroupMember> stayed, final Place place) {
-        return state.agreed(place);
+        return stayed.contains(LogEntry.Agreed.RESUMED) ? state.resumed(place) : state.agreed(place);
     }
 
     @Override

@@ -87,6 +87,17 @@ final class TopicStateTest {
     }
 
     @Test
+    void shouldDeclareNoGapWhereItWasResumed() {
+        publish("a");
+        state = state.resumed(new Place(4, 1 << 30));
+        publish("b");
+        assertThat(read(ORIGIN, "")).containsExactly("a", "b");
+        assertThat(read(new Place(4, 500), ""))
+                .as("after a place that a revert has lost")
+                .containsExactly("b");
+    }
+
+    @Test
     void shouldDeclareEachNewLifeButNoOtherAgreement() {
         publish("a");
         state = state.agreed(new Place(4, 10));

@@ -173,7 +173,7 @@ final class LogReplay<S, C> {
                     .state();
         }
         final S retained = machine.retain(state, ((LogEntry.Agreed) entry).stayed(), place);
-        final boolean isSameLife = place.life() == before.life() && place.index() == before.index() + 1;
-        return isSameLife ? retained : InspectableMachine.beginningAt(machine, retained, place);
+        final boolean isNext = place.life() == before.life() && place.index() == before.index() + 1;
+        return isNext ? retained : InspectableMachine.beginningAt(machine, retained, place);
     }
 }

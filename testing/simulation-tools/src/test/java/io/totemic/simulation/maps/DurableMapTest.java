@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
@@ -103,6 +104,28 @@ final class DurableMapTest {
             assertThat(await(on(2).read()).toMap()).containsAllEntriesOf(answered);
         }
         assertThat(answered).hasSizeGreaterThanOrEqualTo(250);
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldGiveNoRevisionTwiceAfterAllDisksWereReverted(final SimulatedCluster simulated) {
+        open(simulated, DURABLE);
+        await(on(1).put("database", 0));
+        cluster.runFor(SOON);
+        final List<SortedMap<String, byte[]>> snapshots = IntStream.rangeClosed(1, 3)
+                .mapToObj(node -> cluster.host(node).copyDirectory())
+                .toList();
+        Place lastGiven = Place.NONE;
+        for (int revert = 0; revert < 3; revert++) {
+            for (int write = 1; write <= 20; write++) {
+                final Place revision = await(on(1).put("database", write));
+                assertThat(revision).isGreaterThan(lastGiven);
+                lastGiven = revision;
+            }
+            cluster.crash(1, 2, 3).runFor(SOON);
+            IntStream.rangeClosed(1, 3).forEach(node -> cluster.host(node).putDirectory(snapshots.get(node - 1)));
+            start();
+            assertThat(await(on(2).read()).get("database").map(Entry::value)).contains(0);
+        }
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

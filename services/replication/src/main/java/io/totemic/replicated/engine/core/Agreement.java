@@ -541,6 +541,11 @@ final class Agreement {
                         new Mark(chosen.life(), confirmed), begun.life(), begun.index() - chosen.index()));
     }
 
+    /** Whether the chosen state has been in force in no replica that still runs. */
+    boolean isOnlyInFiles() {
+        return reports.ofChosen().allMatch(Report::isFromFile);
+    }
+
     /** Whether no member has any trace of a state. */
     boolean isUntouched() {
         return !wasDurable()

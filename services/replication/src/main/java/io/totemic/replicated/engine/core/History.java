@@ -71,9 +71,18 @@ final class History {
             final ReplicaSettings settings,
             final Effects<ReplicaEffect> out) {
         final Version before = version;
-        final Version begun = agreement.isNewLife() || agreement.isAdoption()
-                ? before.inNewLife(decidedAt)
-                : before.inForceOn(ring.id().seq());
+        final boolean beginsLife = agreement.isNewLife() || agreement.isAdoption();
+        final boolean isResumed = !beginsLife
+                && agreement.isOnlyInFiles()
+                && ring.configuration().level().skipsPlacesOnResume();
+        final Version begun;
+        if (beginsLife) {
+            begun = before.inNewLife(decidedAt);
+        } else {
+            begun = isResumed
+                    ? before.resumedOn(ring.id().seq())
+                    : before.inForceOn(ring.id().seq());
+        }
         Invariants.check(
                 begun.epoch() == ring.id().seq() && Long.compareUnsigned(begun.index(), before.index()) >= 0,
                 "the round on ring %s cannot continue %s as %s",
@@ -90,6 +99,9 @@ final class History {
         if (settings.hasGuests()) {
             stayed.add(LogEntry.Agreed.UPKEEP);
             stayed.add(LogEntry.Agreed.THIRD_EDITION);
+        }
+        if (settings.hasGuests() && isResumed) {
+            stayed.add(LogEntry.Agreed.RESUMED);
         }
         if (settings.hasEditions()) {
             stayed.add(LogEntry.Agreed.SECOND_EDITION);

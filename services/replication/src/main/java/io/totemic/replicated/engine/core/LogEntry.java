@@ -66,8 +66,8 @@ public sealed interface LogEntry {
 
     /**
      * The members have agreed to continue, as so many replicas. Marks among those that stayed say which rules hold from
-     * here on. A new round has the last three wherever they apply, but those in the logs that releases before 0.6 have
-     * stored may lack them.
+     * here on. A new round has those of upkeep and editions wherever they apply, but the logs that releases before 0.6
+     * have stored may lack them.
      */
     record Agreed(Version version, int replicas, SortedSet<GroupMember> stayed) implements LogEntry {
 
@@ -82,6 +82,9 @@ public sealed interface LogEntry {
 
         /** A queue follows the third edition of its rules, and a map sweeps its fences. */
         public static final GroupMember THIRD_EDITION = new GroupMember(NodeId.of(1), -4);
+
+        /** The round has skipped places without beginning a new life. */
+        public static final GroupMember RESUMED = new GroupMember(NodeId.of(1), -5);
 
         @Override
         public int sizeBytes() {

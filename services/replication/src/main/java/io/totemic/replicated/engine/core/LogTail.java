@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The last entries that a replica has applied, for replicas that have missed them. They are kept encoded, in a few
@@ -69,12 +70,10 @@ public final class LogTail {
 
         /** Without the entries up to this version; empty if they do not pass through it. */
         Optional<Received> after(final Version version) {
-            final long skipped = version.index() - base.index();
-            return skipped >= 0
-                            && skipped <= entries.size()
-                            && versionAfter((int) skipped).equals(version)
-                    ? Optional.of(new Received(version, entries.subList((int) skipped, entries.size())))
-                    : Optional.empty();
+            return IntStream.rangeClosed(0, entries.size())
+                    .filter(count -> versionAfter(count).equals(version))
+                    .mapToObj(count -> new Received(version, entries.subList(count, entries.size())))
+                    .findFirst();
         }
 
         private Version versionAfter(final int count) {
@@ -111,9 +110,7 @@ public final class LogTail {
     /** This entry was applied. A tail does not reach into an earlier life. */
     public void add(final LogEntry entry) {
 
-        if (!end.isKnown()
-                || entry.version().life() != end.life()
-                || entry.version().index() != end.index() + 1) {
+        if (!end.isKnown() || !entry.version().isEntryAfter(end)) {
             restartAt(entry.version());
             return;
         }

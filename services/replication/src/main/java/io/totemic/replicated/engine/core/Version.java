@@ -18,7 +18,7 @@ import java.util.Comparator;
  * @param life sequence number of the ring on which the state machine began, or began again after too many replicas had
  *     lost its state
  * @param epoch sequence number of the last ring on which this state was in force; 0 if it never was
- * @param index grows by one with each entry that is applied in this life
+ * @param index grows by one with each entry that is applied in this life, and skips ahead when the state is resumed
  * @param lineage digest of the applied entries, which distinguishes two states with the same index. For a state that
  *     was lost, the sequence number of the last ring on which it was in force
  */
@@ -31,6 +31,12 @@ public record Version(long life, long epoch, long index, long lineage) implement
     private static final int ENTRIES_OF_A_FRAME_BITS = 14;
 
     private static final int ROUND_BITS = 20;
+
+    /** A ring's sequence counts milliseconds, and no ring orders so many entries in one. */
+    private static final long ENTRIES_PER_MS = 1L << 10;
+
+    /** More than a century. */
+    private static final long SKIPPED_MS_MAX = 1L << 42;
 
     /** Length of an encoded version. */
     public static final int BYTES = 4 * Long.BYTES;
@@ -112,6 +118,20 @@ public record Version(long life, long epoch, long index, long lineage) implement
     /** The same state, in force on that ring. */
     Version inForceOn(final long ringSeq) {
         return new Version(life, ringSeq, index, lineage);
+    }
+
+    /**
+     * The same state, read from disks and in force again on that ring. The disks may have been reverted to snapshots, so
+     * it skips all places that it can have given out since it was stored.
+     */
+    public Version resumedOn(final long ringSeq) {
+        return new Version(
+                life, ringSeq, index + Math.clamp(ringSeq - epoch, 0, SKIPPED_MS_MAX) * ENTRIES_PER_MS, lineage);
+    }
+
+    /** Whether this can be the version after the next entry of the same life. */
+    boolean isEntryAfter(final Version before) {
+        return life == before.life && (index == before.index + 1 || index == before.resumedOn(epoch).index + 1);
     }
 
     /**
