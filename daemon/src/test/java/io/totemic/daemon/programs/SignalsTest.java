@@ -192,7 +192,7 @@ final class SignalsTest {
         final Path java = Files.createDirectories(home.resolve("jdk/bin")).resolve("java");
         Files.writeString(java, "#!/bin/bash\necho \"[$_JAVA_SR_SIGNUM$(trap -p USR2)]\"\n");
         assertThat(java.toFile().setExecutable(true)).isTrue();
-        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"17\"\n");
+        Files.writeString(home.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
         Launcher.install(home);
 
         // TransparencyTest has the commands whose programs inherit from the caller, and not from the JVM.

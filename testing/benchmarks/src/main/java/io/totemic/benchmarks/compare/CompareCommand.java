@@ -119,6 +119,7 @@ public final class CompareCommand extends Scenario {
         }
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private List<Contender> contenders() {
         if (systems != null) {
             return systems.stream().map(Contender::ofLabel).toList();

@@ -286,6 +286,7 @@ final class VqsimProcess implements AutoCloseable {
     }
 
     /** The switches between processes so far; empty if one does not sleep. */
+    @SuppressWarnings("MixedMutabilityReturnType") // callers only read it
     private List<String> activity() throws IOException {
         final List<Long> pids = new ArrayList<>(List.of(process.pid()));
         if (nodes.isEmpty()) {

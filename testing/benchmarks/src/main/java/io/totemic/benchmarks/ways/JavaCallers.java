@@ -20,7 +20,7 @@ import java.util.concurrent.Executors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
 
-/** A process with three nodes of its own, and a client of the keepers. It takes their UDP port and the keepers' URLs. */
+/** A process with three nodes of its own, and a client of the keepers. It takes a UDP port and the keepers' URLs. */
 public final class JavaCallers {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();

@@ -121,8 +121,8 @@ public record Version(long life, long epoch, long index, long lineage) implement
     }
 
     /**
-     * The same state, read from disks and in force again on that ring. The disks may have been reverted to snapshots, so
-     * it skips all places that it can have given out since it was stored.
+     * The same state, read from disks and in force again on that ring. The disks may have been reverted to snapshots,
+     * so it skips all places that it can have given out since it was stored.
      */
     public Version resumedOn(final long ringSeq) {
         return new Version(
