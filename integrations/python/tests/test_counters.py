@@ -48,4 +48,4 @@ class CounterTest(KeeperTest):
         with ThreadPoolExecutor(16) as threads:
             versions = list(threads.map(entries.put, values, values.values()))
         self.assertEqual(len(set(versions)), 16)
-        self.assertEqual(dict(entries.items()), values)
+        self.assertEqual({key: entry.value for key, entry in entries.items()}, values)

@@ -38,6 +38,7 @@ public final class JavaProcess {
             command.add("java.base/jdk.internal.misc=ALL-UNNAMED");
             command.add("--add-opens");
             command.add("java.base/sun.nio.ch=ALL-UNNAMED");
+            command.add("--enable-native-access=ALL-UNNAMED");
             command.add("-cp");
             command.add(classPath);
             command.add(MAIN_CLASS);

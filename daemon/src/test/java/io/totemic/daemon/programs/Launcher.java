@@ -25,6 +25,7 @@ public final class Launcher {
         final Attributes main = manifest.getMainAttributes();
         main.put(Attributes.Name.MANIFEST_VERSION, "1.0");
         main.put(Attributes.Name.MAIN_CLASS, Daemon.class.getName());
+        main.putValue("Enable-Native-Access", "ALL-UNNAMED");
         main.putValue("Add-Opens", "java.base/jdk.internal.misc java.base/sun.nio.ch");
         main.put(
                 Attributes.Name.CLASS_PATH,

@@ -18,6 +18,7 @@ import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.NewLife;
+import io.totemic.simulation.SimulatedHost;
 import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
@@ -108,12 +109,13 @@ final class DurableMapTest {
 
     @SimulatedTest(nodes = 3, seeds = 2)
     void shouldGiveNoRevisionTwiceAfterAllDisksWereReverted(final SimulatedCluster simulated) {
+        final List<SimulatedHost> hosts =
+                IntStream.rangeClosed(1, 3).mapToObj(simulated::host).toList();
         open(simulated, DURABLE);
         await(on(1).put("database", 0));
         cluster.runFor(SOON);
-        final List<SortedMap<String, byte[]>> snapshots = IntStream.rangeClosed(1, 3)
-                .mapToObj(node -> cluster.host(node).copyDirectory())
-                .toList();
+        final List<SortedMap<String, byte[]>> snapshots =
+                hosts.stream().map(SimulatedHost::copyDirectory).toList();
         Place lastGiven = Place.NONE;
         for (int revert = 0; revert < 3; revert++) {
             for (int write = 1; write <= 20; write++) {
@@ -122,7 +124,7 @@ final class DurableMapTest {
                 lastGiven = revision;
             }
             cluster.crash(1, 2, 3).runFor(SOON);
-            IntStream.rangeClosed(1, 3).forEach(node -> cluster.host(node).putDirectory(snapshots.get(node - 1)));
+            IntStream.range(0, 3).forEach(each -> hosts.get(each).putDirectory(snapshots.get(each)));
             start();
             assertThat(await(on(2).read()).get("database").map(Entry::value)).contains(0);
         }
