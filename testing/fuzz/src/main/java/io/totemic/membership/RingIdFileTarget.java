@@ -82,6 +82,7 @@ public final class RingIdFileTarget implements FuzzTarget {
 
     @Override
     public AllocationBound bound() {
-        return new AllocationBound(32 * 1024, 16);
+        // The file is read twice, and the JDK takes a buffer of 16 KiB each time.
+        return new AllocationBound(48 * 1024, 16);
     }
 }

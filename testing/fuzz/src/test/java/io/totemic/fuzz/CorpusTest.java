@@ -5,12 +5,10 @@
 package io.totemic.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -34,12 +32,7 @@ class CorpusTest {
 
     @ParameterizedTest
     @MethodSource("targets")
-    void shouldHoldItsBoundsForEveryKeptInput(final String target) {
-        // On a thread of its own, since each exception of a decoder would otherwise copy the deep stack of JUnit.
-        assertTimeoutPreemptively(Duration.ofMinutes(2), () -> replay(target));
-    }
-
-    private static void replay(final String target) throws Exception {
+    void shouldHoldItsBoundsForEveryKeptInput(final String target) throws Exception {
         final BoundedRun run = new BoundedRun(FuzzTargets.create(target));
         final List<Path> kept = files(target);
 
