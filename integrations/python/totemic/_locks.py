@@ -8,11 +8,14 @@ import sys
 import threading
 from dataclasses import dataclass
 
-from ._base import LOG, OVERDUE, now, start_thread
+from ._base import LOG, OVERDUE, Json, now, start_thread
 from ._claims import LockClaim
 from ._context import Context
 from ._errors import BusyError, LockLostError, NotDoneError, checked, is_passing, reason_of
-from ._session import Session
+from ._session import Place, Session
+from ._sharing import SHARED_WAIT_MS
+
+_WAIT_MS = 1000
 
 
 class Lock:
@@ -122,14 +125,15 @@ class Lock:
         """False if the request was lost, or could not be served, and may be made anew."""
         attachment = self._context.attachment
         give_up = self._claim.give_up
+        # Most locks are free, and a short wait can share its request with those of other threads.
+        wait_ms = SHARED_WAIT_MS
         for place in attachment.places(give_up + self._context.timeout, self._session, give_up + OVERDUE):
-            sent = now()
-            answer = place.post("acquire", {**self._claim.request(), "session": place.id, "waitMs": 1000}, 1)
-            with attachment.changed:
-                if answer["answer"] == "lock" and place is attachment.place:
-                    self._claim.on_answer(answer, sent)
-                if self._claim.is_lost or self.is_held:
-                    break
+            answer = self._ask(place, wait_ms)
+            if wait_ms == SHARED_WAIT_MS and answer["answer"] == "lock" and not (self._claim.is_lost or self.is_held):
+                answer = self._ask(place, _WAIT_MS)
+            wait_ms = _WAIT_MS
+            if self._claim.is_lost or self.is_held:
+                break
             if not is_passing(answer):
                 checked(answer)
         state = self._claim.refusal and self._claim.refusal["state"]
@@ -138,6 +142,14 @@ class Lock:
         if self._claim.refusal and state == "FULL":
             raise NotDoneError(reason_of(self._claim.refusal), "FULL")
         return self.is_held
+
+    def _ask(self, place: Place, wait_ms: int) -> Json:
+        attachment, sent = self._context.attachment, now()
+        answer = place.post("acquire", {**self._claim.request(), "session": place.id, "waitMs": wait_ms}, 1)
+        with attachment.changed:
+            if answer["answer"] == "lock" and place is attachment.place:
+                self._claim.on_answer(answer, sent)
+        return answer
 
 
 @dataclass(frozen=True)

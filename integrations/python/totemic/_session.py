@@ -5,12 +5,14 @@
 from __future__ import annotations
 
 import math
+import threading
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from ._base import CALL_MAX, OVERDUE, Json, now
 from ._claims import JobClaim, LockClaim
 from ._http import Server
+from ._sharing import SHARED_WAIT_MS, SharedCalls
 from ._versions import knows_bare_names
 
 
@@ -92,6 +94,7 @@ class Place:
     unserved: dict[str, float] = field(default_factory=dict)
     # The maps whose last read has waited in vain. Heartbeats tell only of those that are attached or watched.
     unread: set[str] = field(default_factory=set)
+    shared: dict[str, SharedCalls] = field(default_factory=dict)
 
     def is_well(self) -> bool:
         """Other calls wait while this is false, because they would only cost a node in trouble further connections."""
@@ -104,8 +107,17 @@ class Place:
         return write
 
     def post(self, name: str, fields: Json, wait: float = CALL_MAX) -> Json:
-        return self.server.post(self.node, name, fields, wait + OVERDUE)
+        def alone(call: Json) -> Json:
+            return self.server.post(self.node, name, call, wait + OVERDUE)
 
-    def post_batch(self, calls: list[Json]) -> Json:
+        def together(calls: list[Json]) -> Json:
+            return self.post_batch([{"call": name, **each} for each in calls], wait)
+
+        is_short = name in ("acquire", "release", "end-job") and fields.get("waitMs", 0) <= SHARED_WAIT_MS
+        if not is_short or threading.current_thread() is threading.main_thread():
+            return alone(fields)
+        return self.shared.setdefault(name, SharedCalls(alone, together)).make(fields)
+
+    def post_batch(self, calls: list[Json], wait: float = CALL_MAX) -> Json:
         """The answer has one for each call under `answers`, unless it refuses the whole batch."""
-        return self.server.post(self.node, "batch", {"calls": calls}, CALL_MAX + OVERDUE)
+        return self.server.post(self.node, "batch", {"calls": calls}, wait + OVERDUE)

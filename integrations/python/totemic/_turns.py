@@ -11,10 +11,10 @@ from dataclasses import dataclass, field
 from ._base import Json, now
 from ._errors import is_passing, refusal
 from ._session import Place
+from ._sharing import CALLS_MAX
 from ._writes import Request, Write
 
-# A node takes 256 calls and 3 MiB in one request.
-_CALLS_MAX = 256
+# A node takes 3 MiB in one request.
 _BYTES_MAX = 1 << 20
 
 
@@ -108,7 +108,7 @@ class Turn:
     def _take_batch(self, place: Place) -> list[Entry]:
         sendable = [each for each in self._line if each.request.session is place.session and each.can_be_sent()]
         batch, size = sendable[:1], 0
-        for each in sendable[1:_CALLS_MAX]:
+        for each in sendable[1:CALLS_MAX]:
             size += len(json.dumps(each.request.fields))
             if each.is_alone or batch[0].is_alone or size > _BYTES_MAX:
                 break
