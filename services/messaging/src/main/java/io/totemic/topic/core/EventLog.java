@@ -10,9 +10,11 @@ import io.totemic.replicated.Place;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
 import io.totemic.topic.data.StoredEvent;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.pcollections.TreePMap;
 
 /**
@@ -119,6 +121,14 @@ public record EventLog(
     public Place end() {
         final Place ofEvents = events.isEmpty() ? floor : events.lastKey();
         return Objects.requireNonNullElse(breaks.higherKey(ofEvents), ofEvents);
+    }
+
+    /** The place of the last event or break up to this one, or else the floor. */
+    Place knownUpTo(final Place place) {
+        return Stream.of(floor, events.floorKey(place), breaks.floorKey(place))
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
     }
 
     /** The last place of the gap that follows this one; the same place if there is no gap. */

@@ -14,6 +14,7 @@ import io.totemic.topic.data.Retention;
 import io.totemic.topic.data.StoredEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.pcollections.TreePMap;
 
@@ -197,10 +198,21 @@ public record TopicState(
                 : log.brokenAt(first);
     }
 
+    /**
+     * A subscriber stands at an event. If this topic has none there, and has skipped that place, the event was lost in
+     * a revert of the disks. Returns the place of the last event before it then, and otherwise the same place.
+     */
+    private Place beforeLoss(final Place after) {
+        final Place next = Objects.requireNonNullElse(log.events().ceilingKey(after), last);
+        final Place known = log.knownUpTo(after);
+        final boolean isSkipped = after.life() == next.life() && next.index() - after.index() > SKIPPED_BY_NEW_LIFE;
+        return isSkipped && known.life() == after.life() && log.skipGap(after).equals(after) ? known : after;
+    }
+
     /** The state must be the latest of all if it {@link #isBehind} that place. */
     public Page page(final Place after, final Bytes prefix) {
 
-        final Place start = isBehind(after) ? log.floor() : log.skipGap(after);
+        final Place start = isBehind(after) ? log.floor() : log.skipGap(beforeLoss(after));
 
         final List<StoredEvent> found = new ArrayList<>();
         Place reached = start;

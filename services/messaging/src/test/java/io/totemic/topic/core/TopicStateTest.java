@@ -87,14 +87,17 @@ final class TopicStateTest {
     }
 
     @Test
-    void shouldDeclareNoGapWhereItWasResumed() {
+    void shouldDeclareAGapWhereItWasResumedOnlyAfterALostEvent() {
         publish("a");
+        final Place ofA = state.last();
         state = state.resumed(new Place(4, 1 << 30));
+        assertThat(read(ofA, "")).isEmpty();
+        assertThat(read(new Place(4, 500), "")).containsExactly("gap");
         publish("b");
         assertThat(read(ORIGIN, "")).containsExactly("a", "b");
-        assertThat(read(new Place(4, 500), ""))
-                .as("after a place that a revert has lost")
-                .containsExactly("b");
+        assertThat(read(ofA, "")).containsExactly("b");
+        assertThat(read(Page.justAfter(ofA), "")).as("after a lost event").containsExactly("gap", "b");
+        assertThat(read(new Place(4, 500), "")).containsExactly("gap", "b");
     }
 
     @Test
