@@ -35,6 +35,7 @@ import io.totemic.protocol.message.OlderJoin;
 import io.totemic.protocol.message.Trial;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -59,7 +60,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     public record Wire(ActorRef<RingControl> tracker, ActorRef<SealRing> holder) implements Command {}
 
     /** Starts the protocol. Sent once the link is up. */
-    public record Start() implements Command {}
+    public record Start(BooleanSupplier lacksQuorum) implements Command {}
 
     /** A JOIN or LEAVE was received. */
     public record JoinReceived(Join join) implements Command {}
@@ -188,6 +189,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
     private final MembershipFrames frames;
     private final RingIdStore store;
     private final MembershipFsm fsm;
+    private BooleanSupplier lacksQuorum = () -> false;
     private final MembershipProbe probe;
     private final StepWatch watch;
     private final MembershipLog log = new MembershipLog();
@@ -392,6 +394,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
                     return this;
                 })
                 .onMessage(Start.class, m -> {
+                    lacksQuorum = m.lacksQuorum();
                     return step(MembershipInput.START, () -> {
                         fsm.start(store.load(), time.nowNs(), effects);
                         TOTEM.debug("Created or loaded sequence id {} for this ring.", fsm.ringId());
@@ -474,6 +477,7 @@ public final class MembershipActor extends AbstractBehavior<MembershipActor.Comm
 
     /** Lets the health check see what has changed, and sets the alarm for both cores. */
     private Behavior<Command> checkHealth(final long nowNs) {
+        fsm.onQuorum(lacksQuorum.getAsBoolean(), nowNs);
         final long healthNs = health.advance(nowNs);
         alarm.set(Math.min(fsm.nextDeadlineNs(), healthNs));
         return this;

@@ -18,9 +18,11 @@ import io.totemic.totem.keys.Rekeying;
 import io.totemic.totem.keys.RekeyingActor;
 import io.totemic.totem.link.EpochKeeper;
 import io.totemic.totem.link.FramePublisher;
+import io.totemic.totem.link.RevertedException;
 import io.totemic.totem.link.core.EpochGate;
 import io.totemic.totem.reload.ConfigurationFile;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -41,7 +43,8 @@ final class KeyService {
             final NodeRuntime runtime,
             final KeyRing ring,
             final FramePublisher publisher,
-            final Function<Behavior<ProtocolMessage>, ActorRef<ProtocolMessage>> spawn) {
+            final Function<Behavior<ProtocolMessage>, ActorRef<ProtocolMessage>> spawn,
+            final Consumer<RevertedException> onReverted) {
         final MembershipSettings membership = settings.membership();
         final NodeId self = membership.self();
         actor = spawn.apply(RekeyingActor.create(
@@ -58,7 +61,8 @@ final class KeyService {
                 publisher,
                 runtime.time(),
                 () -> new Nonce(runtime.nonces().getAsLong(), runtime.nonces().getAsLong()),
-                (peer, state) -> actor.tell(new Rekeying.PeerReported(peer, state)));
+                (peer, state) -> actor.tell(new Rekeying.PeerReported(peer, state)),
+                onReverted);
     }
 
     /** The keys of a node; empty if it can never encrypt. */

@@ -53,6 +53,7 @@ import io.totemic.totem.link.FrameCounters;
 import io.totemic.totem.link.FrameIntake;
 import io.totemic.totem.link.FramePublisher;
 import io.totemic.totem.link.LinkPlan;
+import io.totemic.totem.link.RevertedException;
 import io.totemic.totem.reload.ReloadActor;
 import io.totemic.totem.reload.Reloading;
 import java.time.Duration;
@@ -120,6 +121,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
     /** A service has found one of its own invariants broken, so the node must end. */
     record ServiceBroken(InvariantViolation cause) implements Command {}
+
+    private record Reverted(RevertedException cause) implements Command {}
 
     private record LeaveAnnounced() implements Command {}
 
@@ -199,6 +202,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
 
     private CompletableFuture<Done> left;
     private boolean isLeaving;
+    private boolean lacksQuorum;
 
     /**
      * The behaviour of one node, to be run on its ring loop.
@@ -275,8 +279,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 ReloadActor.create(
                         self, settings.membership().configured(), runtime.file(), runtime.time(), runtime.probe()),
                 "reload");
-        keys = keyRing.map(
-                ring -> new KeyService(settings, runtime, ring, publisher, behavior -> spawn(behavior, "keys")));
+        keys = keyRing.map(ring ->
+                new KeyService(settings, runtime, ring, publisher, behavior -> spawn(behavior, "keys"), cause -> {
+                    runtime.rosters().noteRevert();
+                    own.tell(new Reverted(cause));
+                }));
         final EndedNodes ended = new EndedNodes();
         final EpochKeeper epochs = keys.map(KeyService::epochs).orElse(EpochKeeper.NONE);
         final FrameIntake intake = new FrameIntake(
@@ -336,7 +343,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         publisher.notifyNodes(settings.nodelist());
         membership.tell(new MembershipActor.Adopt(
                 context.messageAdapter(MembershipActor.LaterNodelist.class, LaterNodelist::new)));
-        membership.tell(new MembershipActor.Start());
+        membership.tell(new MembershipActor.Start(() -> lacksQuorum));
         final ActorRef<Cpg.Command> cpgCommands = cpg.narrow();
         final ProtocolActors protocolActors = new ProtocolActors(
                 context.getSelf(),
@@ -441,7 +448,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
     /** Without quorum, a ring has nothing to lose by another attempt with nodes in quarantine. */
     private Command onVerdict(final VerdictChanged changed) {
         runtime.probe().decided(changed.status());
-        return changed.verdict().state() == QuorumVerdict.State.NOT_QUORATE ? new Readmit() : new VerdictSeen();
+        lacksQuorum = changed.verdict().state() == QuorumVerdict.State.NOT_QUORATE;
+        return lacksQuorum ? new Readmit() : new VerdictSeen();
     }
 
     private <T> ActorRef<T> spawn(final Behavior<T> behavior, final String name) {
@@ -524,6 +532,10 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 })
                 .onMessage(ServiceBroken.class, m -> {
                     failStop.fail("a service", m.cause());
+                    return Behaviors.stopped();
+                })
+                .onMessage(Reverted.class, m -> {
+                    failStop.fail("the memory", m.cause());
                     return Behaviors.stopped();
                 })
                 .onMessage(RenewRing.class, m -> {

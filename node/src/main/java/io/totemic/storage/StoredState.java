@@ -53,6 +53,7 @@ public record StoredState(
         LifeStore lives,
         PromiseStore promises) {
     private static final Logger MAIN = NodeLoggers.get("totemic.MAIN");
+    private static final String REVERTED = ".reverted";
 
     /**
      * Migrates and opens the files of this node. Blocks.
@@ -78,6 +79,9 @@ public record StoredState(
                         FilePromiseStore.fileForClients(files, self))
                 .allMatch(file -> file.condition() == FileCondition.ABSENT);
         try {
+            if (files.read(roster.revertMark()).isPresent()) {
+                setRevertedAside(roster, replicas);
+            }
             hasDurableState = !RecordFiles.namesOn(replicas).isEmpty();
             final Optional<String> foreign = foreignness(roster, config);
             if (foreign.isPresent() && hasDurableState) {
@@ -105,6 +109,21 @@ public record StoredState(
                         cluster -> hasDataOf(cluster, lives.all(), hasDurableState)),
                 lives,
                 new FilePromiseStore(files, self, isFirstStart && !hasDurableState, executors));
+    }
+
+    /** The node may have confirmed writes and pledged rosters that its files lack, so it starts like an empty one. */
+    private static void setRevertedAside(final RosterFile roster, final Disk replicas) throws IOException {
+        for (final String name : replicas.names()) {
+            if (!name.endsWith(REVERTED)) {
+                replicas.rename(name, name + REVERTED);
+                replicas.syncDirectory();
+            }
+        }
+        setRosterAside(roster.files(), roster.node(), REVERTED);
+        roster.files().rename(roster.revertMark(), roster.revertMark() + REVERTED);
+        MAIN.warn(
+                "This node was reverted to a snapshot. Its states and its roster are set aside with the ending {}",
+                REVERTED);
     }
 
     /**

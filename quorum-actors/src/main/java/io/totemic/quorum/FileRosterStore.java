@@ -98,6 +98,17 @@ public final class FileRosterStore implements RosterStore {
         });
     }
 
+    @Override
+    public void noteRevert() {
+        try {
+            file.files().write(file.revertMark(), new byte[0]);
+        } catch (final IOException e) {
+            VOTEQ.error(
+                    "The revert cannot be noted, so run totemic state set-aside before the next start: {}",
+                    e.toString());
+        }
+    }
+
     private void write(final RosterRecord record) throws IOException {
         final Identity identity = record.identity();
         if (written.isSettled() && !written.cluster().equals(identity.cluster())) {

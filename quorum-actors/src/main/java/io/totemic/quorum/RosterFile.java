@@ -150,4 +150,9 @@ public record RosterFile(StateFiles files, NodeId node) {
     public String toString() {
         return files.pathOf(name());
     }
+
+    /** The name of the empty file which says that the node's files may have gone back in time. */
+    public String revertMark() {
+        return "reverted_" + node;
+    }
 }

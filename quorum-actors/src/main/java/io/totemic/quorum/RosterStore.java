@@ -45,4 +45,7 @@ public interface RosterStore {
     default boolean hasReplicatedData() {
         return false;
     }
+
+    /** The files may have gone back in time with the memory, so the next start must not use them. Blocks. */
+    default void noteRevert() {}
 }

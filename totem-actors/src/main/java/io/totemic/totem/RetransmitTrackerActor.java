@@ -241,7 +241,7 @@ public final class RetransmitTrackerActor extends AbstractBehavior<ProtocolMessa
 
     @Override
     public void sendDiskReceipt(final TrackerEffect.SendDiskReceipt effect) {
-        frames.sendDiskReceipt(effect.target(), effect.receipt());
+        frames.sendDiskReceipt(effect.target(), effect.receipt(), effect.isBesideToken());
     }
 
     @Override

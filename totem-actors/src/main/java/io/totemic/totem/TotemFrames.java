@@ -44,7 +44,7 @@ public interface TotemFrames {
     void sendReceipt(NodeSet targets, Receipt receipt);
 
     /** To another node. */
-    void sendDiskReceipt(NodeId target, DiskReceipt receipt);
+    void sendDiskReceipt(NodeId target, DiskReceipt receipt, boolean isBesideToken);
 
     /** Like {@link #multicast}, before anything is delivered here. */
     default void multicastAtOnce(final List<RegularMessage> frames) {

@@ -113,7 +113,7 @@ class TotemActorsTest {
         }
 
         @Override
-        public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt) {}
+        public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt, final boolean isBesideToken) {}
 
         @Override
         public void sendReceipt(final NodeSet targets, final Receipt receipt) {

@@ -24,6 +24,7 @@ import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.daemon.watchdog.WatchdogService;
 import io.totemic.ipc.linux.SystemLog;
+import io.totemic.ipc.linux.ThisProcess;
 import io.totemic.keeper.Voter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
@@ -35,6 +36,7 @@ import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.storage.StateDirectory;
+import io.totemic.totem.link.RevertedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -126,6 +128,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         boolean isLogging = false;
         boolean isOnStandardError = false;
         FlightRecorder recorder = null;
+        boolean isReverted = false;
         try {
             final ConfigEdition edition = load(configFile);
             final ClusterConfig config = edition.config();
@@ -151,12 +154,25 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             if (!isOnStandardError) {
                 System.err.println(failure.getMessage());
             }
+            isReverted = failure.getCause() instanceof RevertedException;
             return failure.exitStatus();
         } finally {
             if (recorder != null) {
                 recorder.close();
             }
             NodeLogging.end();
+            if (isReverted) {
+                startAgain();
+            }
+        }
+    }
+
+    /** Nothing in a reverted process can be trusted, and it may have no supervisor that starts another one. */
+    private static void startAgain() {
+        try {
+            ThisProcess.startAgain();
+        } catch (final IOException | LinkageError refused) {
+            System.err.println("The node cannot start itself again: " + refused.getMessage());
         }
     }
 

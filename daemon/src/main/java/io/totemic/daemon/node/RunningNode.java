@@ -26,6 +26,7 @@ import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.spi.NodeServices;
 import io.totemic.storage.StateDirectory;
+import io.totemic.totem.link.RevertedException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -229,7 +230,7 @@ public final class RunningNode {
         try {
             ended.get();
         } catch (final ExecutionException failed) {
-            if (failed.getCause() instanceof StateFileException) {
+            if (failed.getCause() instanceof StateFileException || failed.getCause() instanceof RevertedException) {
                 throw StartFailure.of(failed);
             }
             throw new StartFailure(

@@ -8,6 +8,7 @@ import io.totemic.config.ConfigException;
 import io.totemic.management.ManagementBindException;
 import io.totemic.totem.link.BufferSpaceException;
 import io.totemic.totem.link.PortTakenException;
+import io.totemic.totem.link.RevertedException;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
@@ -52,7 +53,7 @@ public final class StartFailure extends Exception {
         if (cause instanceof ConfigException) {
             return new StartFailure(ExitStatus.CONFIGURATION, cause.getMessage(), cause);
         }
-        if (cause instanceof BufferSpaceException) {
+        if (cause instanceof BufferSpaceException || cause instanceof RevertedException) {
             return new StartFailure(ExitStatus.FATAL, sentence(cause), cause);
         }
         if (cause instanceof UncheckedIOException) {

@@ -30,7 +30,7 @@ import java.util.TreeSet;
  * <p>Differs from Corosync: a node that was heard while the ring was formed, but is not a member, could not join
  * because a link is missing. If it were admitted whenever it calls, the ring would break again and again. It is
  * therefore quarantined, and meanwhile all nodes concerned report which nodes they hear. Two rings merge when every
- * member of both hears every other member.
+ * member of both hears every other member. A ring without quorum need not stay whole: see {@link Yielding}.
  */
 final class Connectivity {
 
@@ -71,10 +71,21 @@ final class Connectivity {
 
     private long lostRingSeq;
 
+    private final Yielding yielding;
+
+    /** Whether this node would leave its ring for a majority. */
+    private boolean isYielding;
+
+    private int ringSize;
+
+    /** The nodes that this one has heard, but has left out of the majority that it has chosen. */
+    private NodeSet leftOut = NodeSet.EMPTY;
+
     Connectivity(final MembershipSettings settings, final Exclusions exclusions, final PeerLevels levels) {
         this.levels = levels;
         this.exclusions = exclusions;
         self = settings.self();
+        yielding = new Yielding(self);
         configure(settings);
     }
 
@@ -155,10 +166,14 @@ final class Connectivity {
         partner = null;
         announcedHeard = NodeSet.EMPTY;
         peers.values().forEach(Peer::forgetCalls);
+        ringSize = members.size();
+        isYielding = false;
+        yielding.onInstalled(isMajority(ringSize));
         final SortedMap<NodeId, Long> waiting = new TreeMap<>();
         for (final Peer peer : peers.values()) {
             final NodeId node = peer.node();
-            final boolean isHeard = candidates.contains(node) && peer.hasShownSince(gatherBeganNs);
+            final boolean isHeard =
+                    leftOut.contains(node) || (candidates.contains(node) && peer.hasShownSince(gatherBeganNs));
             if (members.contains(node)) {
                 exclusions.absenceOf(node).included(nowNs);
             } else if (leavers.contains(node) || levels.refused().contains(node)) {
@@ -171,7 +186,47 @@ final class Connectivity {
                 }
             }
         }
+        leftOut = NodeSet.EMPTY;
         return waiting;
+    }
+
+    private boolean isMajority(final int nodes) {
+        return 2 * nodes > peers.size() + 1;
+    }
+
+    /** Says whether the current ring is known to have no quorum. */
+    void onQuorum(final boolean isLacking) {
+        isYielding = isLacking && !isMajority(ringSize);
+        if (!isYielding) {
+            yielding.withdraw();
+        }
+    }
+
+    /** The majority that this node has announced; empty if there is none. */
+    NodeSet choice() {
+        return yielding.announced();
+    }
+
+    /** Whether all members of the {@link #choice} have announced it. */
+    boolean isChoiceAgreed(final long nowNs) {
+        return yielding.isAgreed(offers(nowNs));
+    }
+
+    /** This node leaves its ring for its {@link #choice}. */
+    void onYielding(final long nowNs) {
+        leftOut = heardNow(nowNs).minus(choice());
+        yielding.onAttempt();
+    }
+
+    private SortedMap<NodeId, Hearing.Offer> offers(final long nowNs) {
+        final SortedMap<NodeId, Hearing.Offer> offers = new TreeMap<>();
+        for (final Peer peer : peers.values()) {
+            final Hearing hearing = freshOf(peer, nowNs);
+            if (hearing != null && hearing.offer() != null) {
+                offers.put(peer.node(), hearing.offer());
+            }
+        }
+        return offers;
     }
 
     /** Whether calls of {@code node} are ignored: as far as known it cannot join, or it was lost too often. */
@@ -270,6 +325,10 @@ final class Connectivity {
 
     /** Whether there is a caller or a quarantined node. Nodes then need each other's reports. */
     boolean isAsking(final long nowNs) {
+        // Only representatives announce their rings, and only beside larger rings can a majority be without one.
+        if (isYielding && ringSize > 2) {
+            return true;
+        }
         for (final Peer peer : peers.values()) {
             if (peer.isCalling(freshNs(), nowNs)
                     || (exclusions.absenceOf(peer.node()).isQuarantined()
@@ -293,9 +352,13 @@ final class Connectivity {
 
     /** Looks for a ring to merge with and returns the report of this node as a member of {@code ringId}. */
     Hearing hearing(final RingId ringId, final NodeSet members, final long nowNs) {
-        partner = partnerOf(ringId, members, nowNs);
         announcedHeard = heardNow(nowNs);
-        return new Hearing(members, announcedHeard, partner == null ? null : partner.ringId(), isAsking(nowNs));
+        final NodeSet welcome = NodeSet.copyOf(announcedHeard.asList().stream()
+                .filter(node -> !isWaiting(node, nowNs))
+                .toList());
+        final Hearing.Offer offer = isYielding ? yielding.offer(welcome, offers(nowNs), peers.size() + 1) : null;
+        partner = choice().isEmpty() ? partnerOf(ringId, members, nowNs) : null;
+        return new Hearing(members, announcedHeard, partner == null ? null : partner.ringId(), isAsking(nowNs), offer);
     }
 
     /** The ring with which all members of both rings want to merge now; null if there is none. */

@@ -58,7 +58,9 @@ import java.util.function.LongUnaryOperator;
  * send JOIN          -                      JOIN                         -                          -
  * hearing            report heard nodes;    -                            -                          -
  *                    agreed partner: add
- *                    its members, GATHER 9
+ *                    its members, GATHER 9;
+ *                    agreed majority: exclude
+ *                    all others, GATHER 9
  * </pre>
  *
  * <p>A JOIN, foreign message or merge detect from a quarantined node ({@link Connectivity}) is dropped in OPERATIONAL,
@@ -255,6 +257,16 @@ public final class MembershipFsm {
     /** The decisions on who stays out, which this protocol follows. */
     public Exclusions exclusions() {
         return formation.exclusions;
+    }
+
+    /** Says whether the current ring is known to have no quorum. */
+    public void onQuorum(final boolean isLacking, final long nowNs) {
+        if (formation.isListening()) {
+            formation.connectivity.onQuorum(isLacking);
+            if (isLacking) {
+                formation.callers().announceHearingSoon(nowNs);
+            }
+        }
     }
 
     /** Whether {@code totemic.silence} is in force. */

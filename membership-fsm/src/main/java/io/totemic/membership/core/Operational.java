@@ -24,6 +24,11 @@ final class Operational extends MembershipState {
 
     @Override
     void onJoin(final Join join, final long nowNs, final Effects<MembershipEffect> out) {
+        if (fsm.isOfChoice(join)) {
+            fsm.yieldToChoice(GatherReason.MERGE_DURING_JOIN, nowNs, out);
+            fsm.onJoinAgain(join, nowNs, out);
+            return;
+        }
         final boolean isMember = fsm.installedMembers().contains(join.sender());
         if (!isMember && (join.isLeave() || fsm.callers().isJoinIgnored(join, nowNs))) {
             return;

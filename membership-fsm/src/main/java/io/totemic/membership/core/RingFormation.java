@@ -419,7 +419,26 @@ final class RingFormation {
         if (!partners.isEmpty()) {
             partners.forEach(this::addCandidate);
             enterGather(GatherReason.MERGE_IN_OPERATIONAL, nowNs, out);
+        } else if (connectivity.isChoiceAgreed(nowNs)) {
+            yieldToChoice(GatherReason.MERGE_IN_OPERATIONAL, nowNs, out);
         }
+    }
+
+    /** Whether the sender of this JOIN has left its ring for the majority that this node has chosen too. */
+    boolean isOfChoice(final Join join) {
+        return connectivity.choice().contains(join.sender()) && setsOfChoice().equalThoseOf(join);
+    }
+
+    /** Leaves the ring for the chosen majority. */
+    void yieldToChoice(final GatherReason reason, final long nowNs, final Effects<MembershipEffect> out) {
+        sets = setsOfChoice();
+        connectivity.onYielding(nowNs);
+        enterGather(reason, nowNs, out);
+    }
+
+    /** All other nodes count as failed, so the members have equal sets at once, and nobody else is waited for. */
+    private ProcessSets setsOfChoice() {
+        return new ProcessSets(settings.configured(), settings.configured().minus(connectivity.choice()));
     }
 
     /**

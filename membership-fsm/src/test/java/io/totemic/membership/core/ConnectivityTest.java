@@ -254,6 +254,7 @@ class ConnectivityTest {
 
     private void tell(
             final int from, final RingId ringId, final NodeSet members, final NodeSet heard, final RingId wanted) {
-        connectivity.received(new MergeDetect(node(from), ringId, new Hearing(members, heard, wanted, true)), nowNs);
+        connectivity.received(
+                new MergeDetect(node(from), ringId, new Hearing(members, heard, wanted, true, null)), nowNs);
     }
 }

@@ -15,8 +15,8 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Encodes and decodes handshake frames, which Corosync does not have: magic u16, version u8, type u8, target node id
  * u32 and a nonce of 16 bytes. An answer also has three frame numbers u64, the activation number u64, the id of the
- * active key u16 and the id of the last retired key u16. Little-endian. The magic number differs from that of Totem
- * frames in both byte orders.
+ * active key u16 and the id of the last retired key u16. A frame of type 3 has an epoch and a counter in place
+ * of the nonce. Little-endian. The magic number differs from that of Totem frames in both byte orders.
  *
  * <p>A frame has the length of its type, plus an optional {@link Appendix}. Frames of any other length are dropped and
  * counted as {@link FrameFault#LENGTH}.
@@ -27,12 +27,15 @@ public final class HandshakeCodec {
     public static final int VERSION = 1;
     public static final int TYPE_CHALLENGE = 1;
     public static final int TYPE_ANSWER = 2;
+    public static final int TYPE_REACHED = 3;
 
     public static final int MAGIC_OFFSET = 0;
     public static final int VERSION_OFFSET = 2;
     public static final int TYPE_OFFSET = 3;
     public static final int TARGET_OFFSET = 4;
     public static final int NONCE_OFFSET = 8;
+    public static final int EPOCH_OFFSET = 8;
+    public static final int COUNTER_OFFSET = 16;
     public static final int CHALLENGE_LENGTH = 24;
     public static final int NEXT_DATA_OFFSET = 24;
     public static final int NEXT_TOKEN_OFFSET = 32;
@@ -61,7 +64,7 @@ public final class HandshakeCodec {
             return FrameFault.VERSION;
         }
         final int expectedLength = switch (buffer.getByte(offset + TYPE_OFFSET)) {
-            case TYPE_CHALLENGE -> CHALLENGE_LENGTH;
+            case TYPE_CHALLENGE, TYPE_REACHED -> CHALLENGE_LENGTH;
             case TYPE_ANSWER -> ANSWER_LENGTH;
             default -> -1;
         };
@@ -71,6 +74,10 @@ public final class HandshakeCodec {
         if (length < expectedLength
                 || !Appendix.isSane(buffer, offset + expectedLength, length - expectedLength, ORDER)) {
             return FrameFault.LENGTH;
+        }
+        if (buffer.getByte(offset + TYPE_OFFSET) == TYPE_REACHED
+                && !FrameStreams.isStream(FrameStreams.streamOf(buffer.getLong(offset + COUNTER_OFFSET, ORDER)))) {
+            return FrameFault.RANGE;
         }
         final boolean areNumbersInRange = expectedLength == CHALLENGE_LENGTH
                 || (isNumber(buffer, offset + NEXT_DATA_OFFSET)
@@ -88,6 +95,12 @@ public final class HandshakeCodec {
     /** Decodes a frame that {@link #check} has accepted. */
     public static Handshake decode(final DirectBuffer buffer, final int offset) {
         final NodeId target = new NodeId(buffer.getInt(offset + TARGET_OFFSET, ORDER));
+        if (buffer.getByte(offset + TYPE_OFFSET) == TYPE_REACHED) {
+            return new Handshake.Reached(
+                    target,
+                    buffer.getLong(offset + EPOCH_OFFSET, ORDER),
+                    buffer.getLong(offset + COUNTER_OFFSET, ORDER));
+        }
         final Nonce nonce = new Nonce(
                 buffer.getLong(offset + NONCE_OFFSET, ORDER),
                 buffer.getLong(offset + NONCE_OFFSET + Long.BYTES, ORDER));
@@ -110,19 +123,34 @@ public final class HandshakeCodec {
         buffer.putShort(offset + MAGIC_OFFSET, (short) MAGIC, ORDER);
         buffer.putByte(offset + VERSION_OFFSET, (byte) VERSION);
         buffer.putInt(offset + TARGET_OFFSET, handshake.target().value(), ORDER);
-        buffer.putLong(offset + NONCE_OFFSET, handshake.nonce().high(), ORDER);
-        buffer.putLong(offset + NONCE_OFFSET + Long.BYTES, handshake.nonce().low(), ORDER);
-        if (handshake instanceof Handshake.Answer answer) {
-            buffer.putByte(offset + TYPE_OFFSET, (byte) TYPE_ANSWER);
-            buffer.putLong(offset + NEXT_DATA_OFFSET, answer.nextData(), ORDER);
-            buffer.putLong(offset + NEXT_TOKEN_OFFSET, answer.nextToken(), ORDER);
-            buffer.putLong(offset + NEXT_CONTROL_OFFSET, answer.nextControl(), ORDER);
-            buffer.putLong(offset + ACTIVATION_OFFSET, answer.keys().activation(), ORDER);
-            buffer.putShort(offset + ACTIVE_OFFSET, (short) answer.keys().active(), ORDER);
-            buffer.putShort(offset + RETIRED_OFFSET, (short) answer.keys().retired(), ORDER);
-            return ANSWER_LENGTH;
-        }
-        buffer.putByte(offset + TYPE_OFFSET, (byte) TYPE_CHALLENGE);
-        return CHALLENGE_LENGTH;
+        return switch (handshake) {
+            case Handshake.Challenge challenge -> {
+                putNonce(TYPE_CHALLENGE, challenge.nonce(), buffer, offset);
+                yield CHALLENGE_LENGTH;
+            }
+            case Handshake.Answer answer -> {
+                putNonce(TYPE_ANSWER, answer.nonce(), buffer, offset);
+                buffer.putLong(offset + NEXT_DATA_OFFSET, answer.nextData(), ORDER);
+                buffer.putLong(offset + NEXT_TOKEN_OFFSET, answer.nextToken(), ORDER);
+                buffer.putLong(offset + NEXT_CONTROL_OFFSET, answer.nextControl(), ORDER);
+                buffer.putLong(offset + ACTIVATION_OFFSET, answer.keys().activation(), ORDER);
+                buffer.putShort(offset + ACTIVE_OFFSET, (short) answer.keys().active(), ORDER);
+                buffer.putShort(offset + RETIRED_OFFSET, (short) answer.keys().retired(), ORDER);
+                yield ANSWER_LENGTH;
+            }
+            case Handshake.Reached reached -> {
+                buffer.putByte(offset + TYPE_OFFSET, (byte) TYPE_REACHED);
+                buffer.putLong(offset + EPOCH_OFFSET, reached.epoch(), ORDER);
+                buffer.putLong(offset + COUNTER_OFFSET, reached.counter(), ORDER);
+                yield CHALLENGE_LENGTH;
+            }
+        };
+    }
+
+    private static void putNonce(
+            final int type, final Nonce nonce, final MutableDirectBuffer buffer, final int offset) {
+        buffer.putByte(offset + TYPE_OFFSET, (byte) type);
+        buffer.putLong(offset + NONCE_OFFSET, nonce.high(), ORDER);
+        buffer.putLong(offset + NONCE_OFFSET + Long.BYTES, nonce.low(), ORDER);
     }
 }

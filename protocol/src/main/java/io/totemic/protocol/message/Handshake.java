@@ -12,11 +12,8 @@ import io.totemic.protocol.NodeId;
  */
 public sealed interface Handshake {
 
-    /** The node that is challenged or answered. */
+    /** The node that the frame is for. */
     NodeId target();
-
-    /** The nonce of the challenge. */
-    Nonce nonce();
 
     /** Asks {@code target} for an answer with this nonce. */
     record Challenge(NodeId target, Nonce nonce) implements Handshake {}
@@ -33,4 +30,13 @@ public sealed interface Handshake {
      */
     record Answer(NodeId target, Nonce nonce, long nextData, long nextToken, long nextControl, KeyState keys)
             implements Handshake {}
+
+    /**
+     * Tells {@code target} how far its frames had come. That is never beyond its own count, unless its memory has gone
+     * back in time. So a replay of this frame does no harm.
+     *
+     * @param epoch the epoch of the target
+     * @param counter the stream, and the number after the last one that was accepted on it
+     */
+    record Reached(NodeId target, long epoch, long counter) implements Handshake {}
 }

@@ -16,5 +16,15 @@ import io.totemic.protocol.RingId;
  * @param wanted the ring with which it wants to merge; null if there is none
  * @param isAsking whether it asks the other members of its ring, and all nodes that hear it, to report their links too:
  *     it has quarantined a node or is called by one outside the ring
+ * @param offer null unless it would leave its ring, which has no quorum
  */
-public record Hearing(NodeSet members, NodeSet heard, RingId wanted, boolean isAsking) {}
+public record Hearing(NodeSet members, NodeSet heard, RingId wanted, boolean isAsking, Offer offer) {
+
+    /**
+     * With whom a node would form a new ring. Both sets are among the nodes that it hears.
+     *
+     * @param welcome all that it would accept
+     * @param chosen the other members of the majority that it has chosen; empty if it has none yet
+     */
+    public record Offer(NodeSet welcome, NodeSet chosen) {}
+}

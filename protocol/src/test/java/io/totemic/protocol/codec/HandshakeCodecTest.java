@@ -29,6 +29,8 @@ class HandshakeCodecTest {
     @Test
     void shouldStandInTheDocumentedLayout() {
         assertThat(encoded(CHALLENGE)).isEqualTo(Frames.hex("a15e 01 01 02000000 0807060504030201 ffffffffffffffff"));
+        assertThat(encoded(new Handshake.Reached(NodeId.of(2), 5, FrameStreams.counter(FrameStreams.CONTROL, 7))))
+                .isEqualTo(Frames.hex("a15e 01 03 02000000 0500000000000000 0700000000000003"));
         assertThat(encoded(ANSWER))
                 .isEqualTo(Frames.hex("a15e 01 02 03000000 0700000000000000 0800000000000000"
                         + "0900000000000000 ffffffffffffff00 0a00000000000000 0201000000000000 feff 0300"));
@@ -48,7 +50,10 @@ class HandshakeCodecTest {
     void shouldNameEachFault() {
         assertThat(with(CHALLENGE, HandshakeCodec.VERSION_OFFSET, 2)).isEqualTo(FrameFault.VERSION);
         assertThat(with(CHALLENGE, HandshakeCodec.TYPE_OFFSET, 0)).isEqualTo(FrameFault.TYPE);
-        assertThat(with(CHALLENGE, HandshakeCodec.TYPE_OFFSET, 3)).isEqualTo(FrameFault.TYPE);
+        assertThat(with(CHALLENGE, HandshakeCodec.TYPE_OFFSET, 4)).isEqualTo(FrameFault.TYPE);
+        assertThat(with(CHALLENGE, HandshakeCodec.TYPE_OFFSET, 3))
+                .as("no such stream")
+                .isEqualTo(FrameFault.RANGE);
         assertThat(with(CHALLENGE, HandshakeCodec.TYPE_OFFSET, 2)).isEqualTo(FrameFault.LENGTH);
         assertThat(with(ANSWER, HandshakeCodec.TYPE_OFFSET, 1)).isEqualTo(FrameFault.LENGTH);
         assertThat(with(ANSWER, HandshakeCodec.TARGET_OFFSET, 0)).isEqualTo(FrameFault.RANGE);

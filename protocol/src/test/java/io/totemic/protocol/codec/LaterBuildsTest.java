@@ -45,7 +45,7 @@ class LaterBuildsTest {
 
     static Stream<TotemMessage> extensible() {
         return Stream.of(
-                new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false)),
+                new MergeDetect(NODE_1, RING, new Hearing(BOTH, BOTH, null, false, null)),
                 new Nodelist(NODE_1, 3, 5, List.of(new Nodelist.Entry(NODE_2, "10.0.0.2", "")), ClusterId.NONE));
     }
 

@@ -65,7 +65,11 @@ final class ExampleFrames {
                 data,
                 new RegularMessage(ONE, 8, 6, RING, true, false, RegularMessageCodec.encapsulate(data)),
                 new MergeDetect(ONE, RING),
-                new MergeDetect(ONE, RING, new Hearing(MEMBERS, NodeSet.of(THREE), RING, true)),
+                new MergeDetect(ONE, RING, new Hearing(MEMBERS, NodeSet.of(THREE), RING, true, null)),
+                new MergeDetect(
+                        ONE,
+                        RING,
+                        new Hearing(MEMBERS, MEMBERS, null, true, new Hearing.Offer(MEMBERS, NodeSet.of(THREE)))),
                 new Join(ONE, MEMBERS, NodeSet.of(NodeId.of(2)), 12, false, Level.CURRENT, 0, Release.UNKNOWN),
                 new Join(THREE, MEMBERS, NodeSet.of(THREE), 12, true, Level.CURRENT, 0, Release.UNKNOWN),
                 empty,

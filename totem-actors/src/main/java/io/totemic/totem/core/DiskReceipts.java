@@ -29,6 +29,8 @@ import java.util.TreeMap;
  *   <tr><td>each 20 ms<td>all who owe an acknowledgement since the last time<td>that they have not acknowledged
  * </table>
  *
+ * <p>A ring can go on without its control stream, so receipts change between that and the token's if one stays silent.
+ *
  * <p>Part of the tracker, for one ring, and used only while that ring is operational. Source:
  * {@code docs/decisions/0184-one-log-for-a-node.md}.
  */
@@ -37,6 +39,7 @@ final class DiskReceipts {
     static final long PAUSE_NS = 1_000_000L;
     static final long LATEST_NS = 10_000_000L;
     static final long REPEAT_NS = 20_000_000L;
+    static final int REPEATS_ON_A_STREAM = 10;
 
     private static final class Peer {
         private final NodeId node;
@@ -51,6 +54,9 @@ final class DiskReceipts {
         private long received;
 
         private boolean isOwedAcknowledgement;
+
+        private int repeatsInVain;
+        private boolean isBesideToken;
 
         // The mark whose round trip is being measured, or 0, and when it was first sent.
         private long timed;
@@ -119,6 +125,9 @@ final class DiskReceipts {
             peer.isOwedAcknowledgement = true;
             onNews(nowNs);
         }
+        if (receipt.acknowledged() > peer.acknowledged) {
+            peer.repeatsInVain = 0;
+        }
         peer.acknowledged = Math.max(peer.acknowledged, Math.min(receipt.acknowledged(), lastNumber));
         if (peer.timed != 0 && peer.acknowledged >= peer.timed) {
             peer.timed = 0;
@@ -163,6 +172,7 @@ final class DiskReceipts {
         long ofAll = lastNumber;
         for (final Peer peer : peers.values()) {
             if (peer.acknowledged < peer.sentAtLastLook) {
+                peer.isBesideToken ^= ++peer.repeatsInVain % REPEATS_ON_A_STREAM == 0;
                 peer.sent = peer.acknowledged;
                 send(peer, nowNs, out);
             }
@@ -188,7 +198,9 @@ final class DiskReceipts {
                 news.add(each.getValue());
             }
             out.add(new TrackerEffect.SendDiskReceipt(
-                    peer.node, new DiskReceipt(self, ringId, peer.sent, upTo, peer.received, news)));
+                    peer.node,
+                    new DiskReceipt(self, ringId, peer.sent, upTo, peer.received, news),
+                    peer.isBesideToken));
             if (upTo > peer.sent && repeatNs == Deadlines.NONE) {
                 repeatNs = nowNs + REPEAT_NS;
             }

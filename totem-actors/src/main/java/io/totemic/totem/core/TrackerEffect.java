@@ -223,7 +223,7 @@ public sealed interface TrackerEffect {
     }
 
     /** Tell another member how far the disk of this node has got. */
-    record SendDiskReceipt(NodeId target, DiskReceipt receipt) implements TrackerEffect {
+    record SendDiskReceipt(NodeId target, DiskReceipt receipt, boolean isBesideToken) implements TrackerEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.sendDiskReceipt(this);

@@ -16,6 +16,7 @@ import io.totemic.protocol.message.Nonce;
 import io.totemic.totem.link.core.EpochGate;
 import io.totemic.totem.link.core.GateEffect;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
@@ -79,14 +80,16 @@ public interface EpochKeeper {
      *
      * @param nonces must be unpredictable
      * @param onKeys receives the key state that a running peer reports
+     * @param onReverted must end the node, which can send nothing any more
      */
     static EpochKeeper of(
             final EpochGate gate,
             final FramePublisher publisher,
             final RingTime time,
             final Supplier<Nonce> nonces,
-            final BiConsumer<NodeId, KeyState> onKeys) {
-        return new Gated(gate, publisher, time, nonces, onKeys);
+            final BiConsumer<NodeId, KeyState> onKeys,
+            final Consumer<RevertedException> onReverted) {
+        return new Gated(gate, publisher, time, nonces, onKeys, onReverted);
     }
 
     /** Applies the effects of a gate. */
@@ -99,6 +102,7 @@ public interface EpochKeeper {
         private final RingTime time;
         private final Supplier<Nonce> nonces;
         private final BiConsumer<NodeId, KeyState> onKeys;
+        private final Consumer<RevertedException> onReverted;
         private final Effects<GateEffect> effects = new Effects<>();
         private NodeSet mixed = NodeSet.EMPTY;
 
@@ -107,8 +111,10 @@ public interface EpochKeeper {
                 final FramePublisher publisher,
                 final RingTime time,
                 final Supplier<Nonce> nonces,
-                final BiConsumer<NodeId, KeyState> onKeys) {
+                final BiConsumer<NodeId, KeyState> onKeys,
+                final Consumer<RevertedException> onReverted) {
             this.onKeys = onKeys;
+            this.onReverted = onReverted;
             this.gate = gate;
             this.publisher = publisher;
             this.time = time;
@@ -155,8 +161,9 @@ public interface EpochKeeper {
                 return damage;
             }
             final Handshake handshake = HandshakeCodec.decode(frame, 0);
-            final FrameFault fault = handshake instanceof Handshake.Challenge challenge
-                    ? gate.onChallenge(
+            final FrameFault fault = switch (handshake) {
+                case Handshake.Challenge challenge ->
+                    gate.onChallenge(
                             transmitter,
                             epoch,
                             counter,
@@ -165,14 +172,14 @@ public interface EpochKeeper {
                             publisher.lastJoinNs(),
                             time.nowNs(),
                             nonceFor(transmitter, epoch),
-                            effects)
-                    : gate.onAnswer(
-                            transmitter,
-                            epoch,
-                            counter,
-                            isOtherKey(transmitter, keyId),
-                            (Handshake.Answer) handshake,
-                            time.nowNs());
+                            effects);
+                case Handshake.Answer answer ->
+                    gate.onAnswer(transmitter, epoch, counter, isOtherKey(transmitter, keyId), answer, time.nowNs());
+                case Handshake.Reached reached -> {
+                    publisher.onReached(transmitter, reached).ifPresent(onReverted);
+                    yield null;
+                }
+            };
             apply();
             if (fault == null && handshake instanceof Handshake.Answer answer) {
                 onKeys.accept(transmitter, answer.keys());
@@ -213,6 +220,11 @@ public interface EpochKeeper {
         @Override
         public void repeatJoin(final GateEffect.RepeatJoin effect) {
             publisher.repeatJoin(effect.peer());
+        }
+
+        @Override
+        public void sendReached(final GateEffect.SendReached effect) {
+            publisher.sendReached(effect.frame(), effect.keyId());
         }
 
         private Nonce nonceFor(final NodeId transmitter, final long epoch) {

@@ -36,6 +36,7 @@ import io.totemic.totem.TotemFrames;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
@@ -65,6 +66,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     private NodeId lastTokenTarget;
     private Join lastJoin;
     private long lastJoinNs = Long.MIN_VALUE;
+    private RevertedException reverted;
 
     /**
      * The publisher of one node.
@@ -124,8 +126,8 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     @Override
-    public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt) {
-        sendControl(target, receipt);
+    public void sendDiskReceipt(final NodeId target, final DiskReceipt receipt, final boolean isBesideToken) {
+        sendOn(isBesideToken ? Beacon.Channel.TOKEN : Beacon.Channel.CONTROL, NodeSet.of(target), receipt);
     }
 
     @Override
@@ -251,6 +253,23 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
                 keyId);
     }
 
+    /** Reminds a peer of how far its frames had come; sealed with a key that it has. */
+    void sendReached(final Handshake.Reached reached, final int keyId) {
+        sendHandshake(reached.target(), reached, keyId);
+    }
+
+    /** If the witness has had a frame that is yet to be sent, nothing is sealed any more. Returns why, the first time. */
+    Optional<RevertedException> onReached(final NodeId witness, final Handshake.Reached reached) {
+        if (reverted != null
+                || !reached.target().equals(self)
+                || reached.epoch() != epoch
+                || FrameStreams.numberOf(reached.counter()) <= nextNumbers[FrameStreams.streamOf(reached.counter())]) {
+            return Optional.empty();
+        }
+        reverted = new RevertedException(witness);
+        return Optional.of(reverted);
+    }
+
     private void sendHandshake(final NodeId peer, final Handshake handshake, final int keyId) {
         final int frameLength = HandshakeCodec.encode(handshake, buffer, envelopes.frameOffset());
         links.sendControl(peer, buffer, 0, sealed(FrameStreams.CONTROL, frameLength, EnvelopeCodec.EVERYBODY, keyId));
@@ -300,6 +319,9 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
     }
 
     private int sealed(final int stream, final int frameLength, final int target, final int keyId) {
+        if (reverted != null) {
+            throw reverted;
+        }
         final long counter = FrameStreams.counter(stream, nextNumbers[stream]++);
         return envelopes.seal(buffer, 0, frameLength, self.value(), epoch, counter, target, keyId);
     }

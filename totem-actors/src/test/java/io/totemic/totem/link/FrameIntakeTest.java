@@ -5,6 +5,7 @@
 package io.totemic.totem.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Level;
@@ -71,6 +72,7 @@ class FrameIntakeTest {
         private final NodeId self;
         private final KeyRing keys;
         private final Map<NodeId, KeyState> received = new TreeMap<>();
+        private final List<RevertedException> reverts = new ArrayList<>();
         private final FrameCounters counters = new FrameCounters();
         private final FramePublisher publisher;
         private final FrameIntake intake;
@@ -104,7 +106,8 @@ class FrameIntakeTest {
                             publisher,
                             time,
                             () -> new Nonce(random.nextLong(), random.nextLong()),
-                            (peer, state) -> received.put(peer, state));
+                            (peer, state) -> received.put(peer, state),
+                            reverts::add);
             intake = new FrameIntake(self, BOTH, envelopes, epochs, counters, new EndedNodes(), time);
             intake.onOlderPeers(this);
             nodes.put(self, this);
@@ -229,11 +232,51 @@ class FrameIntakeTest {
         final int taken = two.taken.size();
         final long dropped = faultsIn(two.counters);
 
+        final int replayed = recorded.size();
         replayAll(two);
 
         assertThat(two.taken).hasSize(taken);
-        assertThat(faultsIn(two.counters)).isEqualTo(dropped + recorded.size());
+        assertThat(faultsIn(two.counters)).isEqualTo(dropped + replayed);
         assertThat(two.dropped(FrameFault.REPLAY)).isPositive();
+    }
+
+    @Test
+    void shouldStopANodeWhoseMemoryHasGoneBackBeforeItRepeatsManyNonces() {
+        meet(new Node(ONE, KEY, 11), new Node(TWO, KEY, 22));
+        for (int frame = 0; frame < 500; frame++) {
+            nodes.get(ONE).publisher.broadcastMergeDetect(new MergeDetect(ONE, RING));
+            deliver(100);
+        }
+
+        final Node reverted = new Node(ONE, KEY, 11);
+        for (int frame = 0; frame < 3; frame++) {
+            reverted.publisher.broadcastMergeDetect(new MergeDetect(ONE, RING));
+            deliver(100);
+        }
+
+        assertThat(reverted.reverts).singleElement().asString().contains("node 2 has received frames");
+        assertThatThrownBy(() -> reverted.publisher.multicast(List.of(message(1))))
+                .isInstanceOf(RevertedException.class);
+    }
+
+    @Test
+    void shouldStopNoNodeWhoseFramesOrRemindersAreReplayed() {
+        final Node one = new Node(ONE, KEY, 11);
+        final Node two = new Node(TWO, KEY, 22);
+        meet(one, two);
+        one.publisher.multicast(List.of(message(1), message(2), message(3), message(4)));
+        deliver(100);
+        final int sent = recorded.size();
+
+        replayAll(two);
+        deliver(100);
+        assertThat(recorded).as("with a reminder").hasSizeGreaterThan(sent);
+        final Node restarted = new Node(ONE, KEY, 12);
+        replayAll(one);
+        replayAll(restarted);
+
+        assertThat(one.reverts).isEmpty();
+        assertThat(restarted.reverts).isEmpty();
     }
 
     /** The receiver has lost its state; the sender is still in the same epoch. */

@@ -5,6 +5,7 @@
 package io.totemic.ipc.linux;
 
 import com.sun.jna.Native;
+import com.sun.jna.Pointer;
 
 /** The functions of the C library that are used, under their own names. Pointers are of type long. */
 final class LibC {
@@ -63,6 +64,8 @@ final class LibC {
     static native long send(int descriptor, long buffer, long length, int flags);
 
     static native int close(int descriptor);
+
+    static native int execv(String program, Pointer arguments);
 
     static native int eventfd(int value, int flags);
 

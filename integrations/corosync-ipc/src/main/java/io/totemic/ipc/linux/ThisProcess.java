@@ -4,7 +4,9 @@
  */
 package io.totemic.ipc.linux;
 
+import com.sun.jna.StringArray;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -12,6 +14,9 @@ import java.nio.file.Path;
 public final class ThisProcess {
 
     private static final Path NAME = Path.of("/proc/self/comm");
+
+    private static final long CLOSE_RANGE = 436;
+    private static final long CLOSE_RANGE_CLOEXEC = 4;
 
     private ThisProcess() {}
 
@@ -40,5 +45,20 @@ public final class ThisProcess {
         if (LibC.mlockall(LibC.MCL_CURRENT_AND_FUTURE | LibC.MCL_ONFAULT) != 0) {
             throw new IOException("the system refuses it (errno " + LibC.errno() + ")");
         }
+    }
+
+    /**
+     * Replaces this process by a new JVM with the same command line and process id. Returns only by an exception.
+     *
+     * @throws IOException if the system refuses it, as Linux before 5.11 does
+     */
+    public static void startAgain() throws IOException {
+        // ISO 8859-1 keeps each byte as it is.
+        final String line = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.ISO_8859_1);
+        final String[] arguments = line.substring(0, line.length() - 1).split("\0", -1);
+        if (LibC.syscall(CLOSE_RANGE, 3, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC, 0, 0, 0) == 0) {
+            LibC.execv(System.getProperty("java.home") + "/bin/java", new StringArray(arguments, "ISO-8859-1"));
+        }
+        throw new IOException("the system refuses it (errno " + LibC.errno() + ")");
     }
 }

@@ -16,6 +16,7 @@ import io.totemic.map.engine.MapType;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingId;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.core.NewLife;
 import io.totemic.simulation.SimulatedHost;
@@ -23,6 +24,8 @@ import io.totemic.simulation.junit.SimulatedTest;
 import io.totemic.simulation.kit.PerNode;
 import io.totemic.simulation.kit.SimulatedCluster;
 import io.totemic.simulation.schedule.Action;
+import io.totemic.simulation.schedule.FrameStream;
+import io.totemic.simulation.schedule.LinkConditions;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -128,6 +131,25 @@ final class DurableMapTest {
             start();
             assertThat(await(on(2).read()).get("database").map(Entry::value)).contains(0);
         }
+    }
+
+    /** The token goes on, so the ring keeps this node, which may hold a lock. Seed 612280612272 of application. */
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void shouldConfirmTheWritesOfANodeThatHearsNoControlFrames(final SimulatedCluster simulated) {
+        open(simulated, DURABLE);
+        await(on(2).put("a", 1));
+        final RingId ring = cluster.view(2).ringId();
+        cluster.act(new Action.Degrade(
+                SimulatedCluster.nodes(1, 3),
+                SimulatedCluster.nodes(2),
+                List.of(FrameStream.CONTROL),
+                LinkConditions.CALM.losing(1000)));
+
+        for (int write = 0; write < 20; write++) {
+            cluster.await(on(2).put("a", write), SOON);
+        }
+
+        assertThat(cluster.view(2).ringId()).isEqualTo(ring);
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)

@@ -8,6 +8,7 @@ import io.totemic.protocol.Effects;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.codec.FrameFault;
+import io.totemic.protocol.codec.FrameStreams;
 import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Nonce;
 
@@ -19,6 +20,8 @@ import io.totemic.protocol.message.Nonce;
  * transmitter is challenged with a nonce. Only a peer that is running can answer with this nonce. The epoch of its
  * answer is then accepted, from the frame numbers in the answer on, and the previous epoch is closed for ever. So no
  * frame that was recorded before the answer is accepted after it, even if both sides have lost their clocks and disks.
+ *
+ * <p>A peer whose memory was reverted to a snapshot sends its old numbers again. It is reminded of how far it had come.
  *
  * <p>If a challenge is lost, later frames cause another one; a peer that sends nothing needs no acceptance. A node
  * answers every genuine challenge, even a replayed one, but only a limited number from epochs that are not accepted.
@@ -37,6 +40,11 @@ public final class EpochGate {
     static final int ANSWERS_IN_INTERVAL = 32;
 
     static final long ANSWER_INTERVAL_NS = 100_000_000L;
+
+    /** Fewer in a row are the network's duplicates. */
+    static final int REFUSALS_BEFORE_REMINDER = 3;
+
+    static final long REMINDER_INTERVAL_NS = 100_000_000L;
 
     private final NodeId self;
     private NodeSet peers = NodeSet.EMPTY;
@@ -89,6 +97,11 @@ public final class EpochGate {
         final PeerEpoch peer = stateOf(transmitter);
         if (peer.isOf(epoch)) {
             if (!peer.take(counter)) {
+                if (peer.takeReminder(REFUSALS_BEFORE_REMINDER, REMINDER_INTERVAL_NS, nowNs)) {
+                    out.add(new GateEffect.SendReached(
+                            new Handshake.Reached(transmitter, epoch, peer.reachedOn(FrameStreams.streamOf(counter))),
+                            keyId));
+                }
                 return FrameFault.REPLAY;
             }
             if (isOtherKey) {

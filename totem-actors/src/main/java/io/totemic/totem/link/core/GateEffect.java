@@ -5,6 +5,7 @@
 package io.totemic.totem.link.core;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.Handshake;
 import io.totemic.protocol.message.Nonce;
 
 /** What the {@link EpochGate} wants to be sent. */
@@ -20,6 +21,8 @@ public sealed interface GateEffect {
         void sendAnswer(SendAnswer effect);
 
         void repeatJoin(RepeatJoin effect);
+
+        void sendReached(SendReached effect);
     }
 
     /** Asks a peer to prove that it is running; sealed with a key that the peer has. */
@@ -45,6 +48,14 @@ public sealed interface GateEffect {
         @Override
         public void applyTo(final Handler handler) {
             handler.repeatJoin(this);
+        }
+    }
+
+    /** Reminds a peer of how far its frames had come; sealed with a key that the peer has. */
+    record SendReached(Handshake.Reached frame, int keyId) implements GateEffect {
+        @Override
+        public void applyTo(final Handler handler) {
+            handler.sendReached(this);
         }
     }
 }

@@ -21,6 +21,8 @@ final class PeerEpoch {
     private long challengedNs = NEVER;
     private long answersSinceNs = NEVER;
     private int answers;
+    private long refusedInARow;
+    private long remindedNs = NEVER;
 
     PeerEpoch() {
         for (int stream = FrameStreams.DATA; stream <= FrameStreams.LAST; stream++) {
@@ -34,7 +36,21 @@ final class PeerEpoch {
     }
 
     boolean take(final long counter) {
-        return windows[FrameStreams.streamOf(counter)].take(FrameStreams.numberOf(counter));
+        final boolean isNew = windows[FrameStreams.streamOf(counter)].take(FrameStreams.numberOf(counter));
+        refusedInARow = isNew ? 0 : refusedInARow + 1;
+        return isNew;
+    }
+
+    /** Whether so many frames in a row were refused, and the peer was not reminded within the interval. */
+    boolean takeReminder(final int refusals, final long intervalNs, final long nowNs) {
+        final boolean isDue = refusedInARow >= refusals && isOver(remindedNs, intervalNs, nowNs);
+        remindedNs = isDue ? nowNs : remindedNs;
+        return isDue;
+    }
+
+    /** The counter after the greatest one that was accepted on this stream. */
+    long reachedOn(final int stream) {
+        return FrameStreams.counter(stream, windows[stream].next());
     }
 
     /**

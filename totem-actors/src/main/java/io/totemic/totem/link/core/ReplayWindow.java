@@ -61,6 +61,11 @@ final class ReplayWindow {
         return true;
     }
 
+    /** The number after the greatest one that was accepted. */
+    long next() {
+        return next;
+    }
+
     private void advanceTo(final long number) {
         if (number - next >= widthFrames) {
             Arrays.fill(taken, 0);
