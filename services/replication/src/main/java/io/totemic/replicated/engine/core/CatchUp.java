@@ -125,7 +125,7 @@ final class CatchUp {
         if (!agreement.source().equals(self)) {
             return;
         }
-        final Optional<Version> base = earliestBase(agreement.basesOfLagging());
+        final Optional<Version> base = earliestBase(agreement);
         if (base.isPresent()) {
             unsentTail = ByteSource.of(tail.since(base.get()));
             sendNext(out);
@@ -134,12 +134,17 @@ final class CatchUp {
         }
     }
 
-    /** From where the tail serves all of these members; empty if one of them needs a snapshot. */
-    private Optional<Version> earliestBase(final List<List<Version>> ofMembers) {
+    /**
+     * From where the tail serves those that it can serve; empty if a snapshot is to be sent. The others then ask for a
+     * snapshot in the next round, so nobody waits for it. But they cannot if the state is to rest on their memory.
+     */
+    private Optional<Version> earliestBase(final Agreement agreement) {
+        final List<List<Version>> ofMembers = agreement.basesOfLagging();
         final List<Version> reached = ofMembers.stream()
                 .flatMap(bases -> bases.stream().filter(tail::reaches).findFirst().stream())
                 .toList();
-        return reached.size() < ofMembers.size()
+        final boolean mustServeAll = agreement.durableReplicas() == 0 && !agreement.isHeldByMajority();
+        return mustServeAll && reached.size() < ofMembers.size()
                 ? Optional.empty()
                 : reached.stream().min(Comparator.comparingLong(Version::index));
     }

@@ -110,7 +110,7 @@ public sealed interface ReplicaEffect
 
     /** What only the node can bring about. */
     enum Need {
-        /** Nodes that are banned from the ring may have the disks that are missing. */
+        /** Nodes that are banned from the ring may have the disks or the states that are missing. */
         ABSENT_NODES,
         /** The states that are here would be enough on another ring. */
         NEW_RING,

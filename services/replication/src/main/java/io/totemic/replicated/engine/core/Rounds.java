@@ -338,6 +338,10 @@ public final class Rounds {
             onTell(sender, tell, position, out);
         } else if (message instanceof ReplicaMessage.Chunk chunk) {
             progress++;
+            if (chunk.offset() == 0 && !chunk.isLast() && (phase == Phase.SHARING || phase == Phase.RECEIVING)) {
+                // No write is made until this long transfer ends, unless a node returns that has most of the state.
+                out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.ABSENT_NODES));
+            }
             catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
         } else if (message instanceof ReplicaMessage.Begin begin) {
             onBegin(begin, position, out);
