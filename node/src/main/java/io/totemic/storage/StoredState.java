@@ -72,14 +72,16 @@ public record StoredState(
         final RosterFile roster = new RosterFile(files, self);
         final LivesFile livesFile = new LivesFile(files, self);
         final boolean hasDurableState;
-        final boolean isFirstStart = Stream.of(
-                        FileRingIdStore.fileOf(files, self),
-                        roster.marker(),
-                        FilePromiseStore.fileOf(files, self),
-                        FilePromiseStore.fileForClients(files, self))
-                .allMatch(file -> file.condition() == FileCondition.ABSENT);
+        final boolean isReverted = files.read(roster.revertMark()).isPresent();
+        final boolean isFirstStart = !isReverted
+                && Stream.of(
+                                FileRingIdStore.fileOf(files, self),
+                                roster.marker(),
+                                FilePromiseStore.fileOf(files, self),
+                                FilePromiseStore.fileForClients(files, self))
+                        .allMatch(file -> file.condition() == FileCondition.ABSENT);
         try {
-            if (files.read(roster.revertMark()).isPresent()) {
+            if (isReverted) {
                 setRevertedAside(roster, replicas);
             }
             hasDurableState = !RecordFiles.namesOn(replicas).isEmpty();

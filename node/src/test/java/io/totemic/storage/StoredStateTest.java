@@ -175,6 +175,27 @@ final class StoredStateTest {
     }
 
     @Test
+    void shouldSetStatesAndRosterAsideOnceAfterARevert() throws IOException {
+        final StateFiles files = StateFiles.in(directory);
+        new RosterFile(files, SELF).write(RECORD, "shop");
+        final Path state =
+                Files.createDirectories(directory.resolve("replicas_1")).resolve("prices.state");
+        open(files).rosters().noteRevert();
+        Files.writeString(state, "old");
+
+        final StoredState stored = open(files);
+
+        assertThat(stored.rosters().load()).isEmpty();
+        assertThat(stored.promises().isFirstStart())
+                .as("it may have promised leases")
+                .isFalse();
+        assertThat(state).doesNotExist();
+        assertThat(state.resolveSibling("prices.state.reverted")).hasContent("old");
+        new RosterFile(files, SELF).write(RECORD, "shop");
+        assertThat(open(files).rosters().load()).contains(RECORD);
+    }
+
+    @Test
     void shouldTakeOnlyAnEmptyDirectoryForAFirstStart() throws IOException {
         assertThat(open(StateFiles.in(directory)).promises().isFirstStart()).isTrue();
         final StateFiles files = copyOf("d4f8d159");

@@ -258,7 +258,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
         sendHandshake(reached.target(), reached, keyId);
     }
 
-    /** If the witness has had a frame that is yet to be sent, nothing is sealed any more. Returns why, the first time. */
+    /** If the witness has had a frame that is yet to be sent, nothing is sealed any more. Says why, once. */
     Optional<RevertedException> onReached(final NodeId witness, final Handshake.Reached reached) {
         if (reverted != null
                 || !reached.target().equals(self)

@@ -37,7 +37,10 @@ final class ConnectedMajorityTest {
     private static final int NODES = 5;
     private static final int EVERY = Integer.getInteger("totemic.everyPattern", 100);
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(2);
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
+
+    /** Nearly all take less than 10 s. In the rest, a node that was left behind waits for a second timeout. */
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(15);
+
     private static final Duration QUIET = Duration.ofSeconds(Integer.getInteger("totemic.quietSeconds", 300));
 
     enum Order {
@@ -134,7 +137,9 @@ final class ConnectedMajorityTest {
                         }
                         cluster.runFor(Duration.ofMillis(100));
                     }
-                    final int member = writer.get();
+                    // A node that has started last may still join, or be turned away.
+                    cluster.runFor(Duration.ofSeconds(10));
+                    final int member = membersOfMajority(cluster).getFirst();
                     final RingId ring = cluster.view(member).ringId();
                     cluster.runFor(QUIET);
                     assertThat(cluster.view(member).ringId())
