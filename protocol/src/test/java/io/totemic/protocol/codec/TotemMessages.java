@@ -136,8 +136,24 @@ final class TotemMessages {
     }
 
     static Arbitrary<Hearing> hearings() {
-        return Combinators.combine(nodeSets(1), nodeSets(0), ringIds().injectNull(0.3), Arbitraries.of(true, false))
-                .as(Hearing::new);
+        return Combinators.combine(
+                        nodeSets(1),
+                        nodeSets(0),
+                        ringIds().injectNull(0.3),
+                        Arbitraries.of(true, false),
+                        Arbitraries.longs().injectNull(0.3))
+                .as((members, heard, wanted, isAsking, bits) -> new Hearing(
+                        members,
+                        heard,
+                        wanted,
+                        isAsking,
+                        bits == null ? null : new Hearing.Offer(some(heard, bits), some(heard, bits >> 20))));
+    }
+
+    private static NodeSet some(final NodeSet nodes, final long bits) {
+        return NodeSet.copyOf(nodes.asList().stream()
+                .filter(node -> (bits >> nodes.indexOf(node) & 1) == 1)
+                .toList());
     }
 
     static Arbitrary<Receipt> receipts() {
