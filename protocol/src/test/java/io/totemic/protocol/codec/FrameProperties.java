@@ -10,6 +10,7 @@ import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
@@ -116,6 +117,8 @@ class FrameProperties {
             } else if (message instanceof DiskReceipt && length >= 49 && (length - 49) % 24 == 0) {
                 // It has fewer marks.
                 assertThat(Frames.check(truncated)).isNull();
+            } else if (message instanceof MergeDetect detect && length == lengthWithoutOffer(detect.hearing())) {
+                assertThat(Frames.check(truncated)).isNull();
             } else if (message instanceof Beacon beacon && length == unpaddedLengthOf(beacon)) {
                 // The padding is not needed to read it.
                 assertThat(Frames.check(truncated)).isNull();
@@ -131,6 +134,12 @@ class FrameProperties {
                 assertThat(Frames.check(truncated)).isNotNull();
             }
         }
+    }
+
+    private static int lengthWithoutOffer(final Hearing hearing) {
+        return hearing == null
+                ? 29
+                : 50 + 4 * (hearing.members().size() + hearing.heard().size());
     }
 
     private static int unpaddedLengthOf(final Beacon beacon) {

@@ -20,7 +20,8 @@ import java.util.function.Consumer;
  * L6: while nothing changes except that nodes are started, a ring whose members all hear each other only grows,
  * whatever links are missing. A node that does not hear one of the members cannot make the others leave that member
  * behind. With {@code totemic.silence} this holds for majorities whose disks are faster than that: a minority gives up
- * a member that keeps it from joining the others, and every ring gives up one that waits for its disk.
+ * a member that keeps it from joining the others, and every ring gives up one that waits for its disk. With or
+ * without it, a minority yields a member that belongs to a majority whose nodes all hear each other.
  */
 public final class Cohesion implements Checker {
 
@@ -70,13 +71,30 @@ public final class Cohesion implements Checker {
                                 ring.members(),
                                 installedNs.get(ring.ringId()),
                                 lastInstalledNs.get(next.ringId()))
-                        && !ring.members().isSubsetOf(next.members())) {
+                        && !ring.members().isSubsetOf(next.members())
+                        && !mayYield(trace, ring.members(), NodeSet.copyOf(ringsOf.keySet()))) {
                     violations.accept(
                             each.getKey() + " moved from ring " + ring + ", whose members hear each other, to ring "
                                     + next + " without " + ring.members().minus(next.members()));
                 }
             }
         }
+    }
+
+    private static boolean mayYield(final Trace trace, final NodeSet members, final NodeSet up) {
+        return 2 * members.size() <= trace.configuredNodes()
+                && members.asList().stream()
+                        .anyMatch(member -> growsToMajority(trace, NodeSet.of(member), up.minus(member)));
+    }
+
+    private static boolean growsToMajority(final Trace trace, final NodeSet taken, final NodeSet rest) {
+        if (!trace.standstill().isFullyConnected(taken)
+                || 2 * (taken.size() + rest.size()) <= trace.configuredNodes()) {
+            return false;
+        }
+        return 2 * taken.size() > trace.configuredNodes()
+                || growsToMajority(trace, taken.plus(rest.lowest()), rest.minus(rest.lowest()))
+                || growsToMajority(trace, taken, rest.minus(rest.lowest()));
     }
 
     private static boolean mayGiveUpMembers(

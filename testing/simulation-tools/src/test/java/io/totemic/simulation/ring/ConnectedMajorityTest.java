@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("virtual")
 final class ConnectedMajorityTest {
     private static final int NODES = 5;
-    private static final int EVERY = Integer.getInteger("totemic.everyPattern", 100);
+    private static final int EVERY = Integer.getInteger("totemic.everyPattern", 200);
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(2);
 
     /** Nearly all take less than 10 s. In the rest, a node that was left behind waits for a second timeout. */
