@@ -56,6 +56,7 @@ import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.RevertedException;
 import io.totemic.totem.reload.ReloadActor;
 import io.totemic.totem.reload.Reloading;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -281,7 +282,11 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 "reload");
         keys = keyRing.map(ring ->
                 new KeyService(settings, runtime, ring, publisher, behavior -> spawn(behavior, "keys"), cause -> {
-                    runtime.rosters().noteRevert();
+                    try {
+                        runtime.rosters().noteRevert();
+                    } catch (final UncheckedIOException unnoted) {
+                        cause.addSuppressed(unnoted);
+                    }
                     own.tell(new Reverted(cause));
                 }));
         final EndedNodes ended = new EndedNodes();

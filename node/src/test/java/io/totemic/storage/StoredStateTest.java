@@ -23,6 +23,7 @@ import io.totemic.quorum.core.Roster;
 import io.totemic.quorum.core.RosterRecord;
 import io.totemic.quorum.core.TallyModes;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -193,6 +194,14 @@ final class StoredStateTest {
         assertThat(state.resolveSibling("prices.state.reverted")).hasContent("old");
         new RosterFile(files, SELF).write(RECORD, "shop");
         assertThat(open(files).rosters().load()).contains(RECORD);
+    }
+
+    @Test
+    void shouldFailIfARevertCannotBeNoted() {
+        final StoredState stored = open(StateFiles.in(directory));
+        assertThat(directory.resolve("reverted_1/in the way").toFile().mkdirs()).isTrue();
+
+        assertThatThrownBy(stored.rosters()::noteRevert).isInstanceOf(UncheckedIOException.class);
     }
 
     @Test

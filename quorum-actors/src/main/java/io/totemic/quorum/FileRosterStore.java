@@ -7,6 +7,7 @@ package io.totemic.quorum;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileCondition;
 import io.totemic.membership.RepeatedWrite;
+import io.totemic.membership.StateFileException;
 import io.totemic.membership.WriteExecutors;
 import io.totemic.protocol.ClusterId;
 import io.totemic.quorum.core.Identity;
@@ -103,9 +104,7 @@ public final class FileRosterStore implements RosterStore {
         try {
             file.files().write(file.revertMark(), new byte[0]);
         } catch (final IOException e) {
-            VOTEQ.error(
-                    "The revert cannot be noted, so run totemic state set-aside before the next start: {}",
-                    e.toString());
+            throw new StateFileException(file.files().pathOf(file.revertMark()), e);
         }
     }
 

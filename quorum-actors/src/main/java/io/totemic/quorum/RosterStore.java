@@ -46,6 +46,10 @@ public interface RosterStore {
         return false;
     }
 
-    /** The files may have gone back in time with the memory, so the next start must not use them. Blocks. */
+    /**
+     * The files may have gone back in time with the memory, so the next start must not use them. Blocks.
+     *
+     * @throws java.io.UncheckedIOException if that cannot be noted
+     */
     default void noteRevert() {}
 }

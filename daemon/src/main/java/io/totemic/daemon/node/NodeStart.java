@@ -154,7 +154,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             if (!isOnStandardError) {
                 System.err.println(failure.getMessage());
             }
-            isReverted = failure.getCause() instanceof RevertedException;
+            isReverted = failure.getCause() instanceof RevertedException reverted && reverted.isNoted();
             return failure.exitStatus();
         } finally {
             if (recorder != null) {

@@ -53,7 +53,12 @@ public final class StartFailure extends Exception {
         if (cause instanceof ConfigException) {
             return new StartFailure(ExitStatus.CONFIGURATION, cause.getMessage(), cause);
         }
-        if (cause instanceof BufferSpaceException || cause instanceof RevertedException) {
+        if (cause instanceof RevertedException reverted) {
+            // No supervisor restarts a node after the second status.
+            return new StartFailure(
+                    reverted.isNoted() ? ExitStatus.FATAL : ExitStatus.STATE_DIRECTORY, sentence(cause), cause);
+        }
+        if (cause instanceof BufferSpaceException) {
             return new StartFailure(ExitStatus.FATAL, sentence(cause), cause);
         }
         if (cause instanceof UncheckedIOException) {

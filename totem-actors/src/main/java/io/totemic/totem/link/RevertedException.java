@@ -12,6 +12,19 @@ public final class RevertedException extends IllegalStateException {
 
     RevertedException(final NodeId witness) {
         super("this process was reverted to a snapshot or cloned: node " + witness + " has received frames that it has"
-                + " yet to send. Start it again; it then fetches its state from the other nodes");
+                + " yet to send. ");
+    }
+
+    /** Whether the next start will set the old files aside. A failure to note that is added as suppressed. */
+    public boolean isNoted() {
+        return getSuppressed().length == 0;
+    }
+
+    @Override
+    public String getMessage() {
+        return super.getMessage()
+                + (isNoted()
+                        ? "Start it again; it then fetches its state from the other nodes"
+                        : "That cannot be noted on its disk, so run totemic state set-aside before its next start");
     }
 }
