@@ -4,6 +4,8 @@
  */
 package io.totemic.node;
 
+import io.totemic.totem.transfer.TransferCommand;
+import io.totemic.totem.transfer.TransferActor;
 import io.totemic.ClusterView;
 import io.totemic.Quorum;
 import io.totemic.TotemicNode;
@@ -165,7 +167,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
             RingCalendar calendar,
             Optional<ActorRef<Rekeying.Command>> keys,
             ActorRef<Reloading.Command> reloads,
-            DiskMarks disks) {}
+            DiskMarks disks,
+            ActorRef<TransferCommand> transfers) {}
 
     private static final Logger LOG = NodeLoggers.get("totemic.CFG");
 
@@ -329,6 +332,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
         reload.tell(new Reloading.Wire(barrier, holderCommands));
         keys.ifPresent(actor -> actor.wire(barrier, holderCommands));
 
+        final ActorRef<TransferCommand> transfers =
+                spawn(TransferActor.create(self, runtime.time(), publisher), "transfers");
         frames = new FrameAdapter(
                 runtime.transport().links(),
                 publisher,
@@ -340,6 +345,7 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 holderCommands,
                 sequencer,
                 votequorum.narrow(),
+                transfers,
                 runtime.probe()::paused,
                 thrown -> failStop.fail("ring loop", thrown));
         runtime.lateTurnNs().accept(settings.lateTurnNs());
@@ -362,7 +368,8 @@ public final class NodeGuardian extends AbstractBehavior<NodeGuardian.Command> {
                 leases.calendar(),
                 keys.map(KeyService::commands),
                 reload.narrow(),
-                disks);
+                disks,
+                transfers);
         runtime.callbacks().execute(() -> started.complete(protocolActors));
     }
 

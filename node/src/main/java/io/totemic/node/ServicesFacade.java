@@ -4,6 +4,8 @@
  */
 package io.totemic.node;
 
+import io.totemic.totem.transfer.TransferActor;
+import io.totemic.protocol.message.Transfers;
 import com.typesafe.config.Config;
 import io.totemic.NamePrefix;
 import io.totemic.calls.ApplicationSide;
@@ -250,6 +252,11 @@ final class ServicesFacade implements NodeServices {
     @Override
     public DiskReports disks() {
         return protocolActors.getNow(null).disks();
+    }
+
+    @Override
+    public Transfers transfers() {
+        return TransferActor.portOf(protocolActors.getNow(null).transfers());
     }
 
     @Override

@@ -4,6 +4,7 @@
  */
 package io.totemic.spi;
 
+import io.totemic.protocol.message.Transfers;
 import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -135,6 +136,9 @@ public interface NodeServices extends TotemicNode.Services {
 
     /** How far the disks of all nodes have got. Known when the node has started. */
     DiskReports disks();
+
+    /** Carries states to other nodes. Known when the node has started. */
+    Transfers transfers();
 
     /** Says how young a ring must be for replicas. Known when the node has started. */
     RingCalendar calendar();

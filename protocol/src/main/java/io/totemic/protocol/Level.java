@@ -98,6 +98,12 @@ public enum Level {
         return this != V0_6;
     }
 
+    /** Whether each lagging replica fetches the state beside the ring. */
+    @MixedWith(V0_6)
+    public boolean transfersBesideRing() {
+        return this != V0_6;
+    }
+
     /** The release, such as {@code 0.7}. */
     @Override
     public String toString() {

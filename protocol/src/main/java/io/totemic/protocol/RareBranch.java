@@ -153,6 +153,10 @@ public enum RareBranch {
     ROUND_REFUSES_HELD_COMMAND,
     /** A source that is slow to encode lets another member send the state. */
     ROUND_PASSES_TRANSFER_ON,
+    /** A round begins while a member is fetching the state of an earlier one. */
+    TRANSFER_OUTLASTS_ITS_ROUND,
+    /** The source of a transfer has been silent for too long, or has forgotten it. */
+    TRANSFER_IS_LOST,
     /** Witnesses prove a state to be the latest, but too few members would have the next command. */
     ROUND_HAS_TOO_FEW_COPIES,
     /** A state comes into force in a transitional configuration. */

@@ -209,7 +209,8 @@ final class NodeActors {
                 protocolActors.calendar(),
                 protocolActors.keys(),
                 protocolActors.reloads(),
-                protocolActors.disks());
+                protocolActors.disks(),
+ door(protocolActors.transfers(), "transfers-door"));
     }
 
     private Behavior<NodeGuardian.Command> onCommand(

@@ -4,6 +4,8 @@
  */
 package io.totemic.simulation;
 
+import io.totemic.protocol.codec.FrameLayout;
+import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.simulation.schedule.FrameStream;
@@ -128,6 +130,19 @@ final class SimulatedLinks implements Links {
         if (!isClosed && peers.contains(peer)) {
             network.send(self, peer, FrameStream.CONTROL, buffer, offset, length);
         }
+    }
+
+    @Override
+    public void sendBulk(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
+        if (!isClosed && peers.contains(peer)) {
+            network.send(self, peer, FrameStream.DATA, buffer, offset, length);
+        }
+    }
+
+    /** As long as a piece, which is the longest frame that a narrow path must carry. */
+    @Override
+    public int bulkBytes() {
+        return EnvelopeCodec.OVERHEAD + FrameLayout.PIECE_MAX_LENGTH;
     }
 
     @Override

@@ -293,6 +293,19 @@ public final class AeronLinks implements Links {
         offer(session.toPeer(peer), Counter.CONTROL_SENT, buffer, offset, length);
     }
 
+    @Override
+    public void sendBulk(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
+        final Integer number = peers.get(peer);
+        if (number != null && !isClosed) {
+            port.sendBulk(number, buffer, offset, length);
+        }
+    }
+
+    @Override
+    public int bulkBytes() {
+        return BulkFrames.envelopeBytesIn(port.datagramBytes());
+    }
+
     private boolean isConnected(final int peer) {
         final OutgoingStream stream = session.toPeer(peer);
         return stream != null && stream.isConnected();
@@ -366,7 +379,7 @@ public final class AeronLinks implements Links {
     private int takeMoreIn(final long datagramsBefore) {
         long before = datagramsBefore;
         int taken = 0;
-        while (taken < DATAGRAMS_PER_DRIVE && counters.get(Counter.DATAGRAMS_RECEIVED) != before) {
+        while (taken < DATAGRAMS_PER_DRIVE && counters.get(Counter.DATAGRAMS_RECEIVED) != before && !port.bulk().isCrowded()) {
             before = counters.get(Counter.DATAGRAMS_RECEIVED);
             taken++;
             session.driver().receive();
@@ -421,7 +434,7 @@ public final class AeronLinks implements Links {
             return 0;
         }
         receiver = newReceiver;
-        return session.pollFromPeers(peerHandler, limitFrames);
+        return session.pollFromPeers(peerHandler, limitFrames) + port.bulk().poll(receiver);
     }
 
     /**

@@ -4,6 +4,7 @@
  */
 package io.totemic.aeron;
 
+import org.agrona.DirectBuffer;
 import io.totemic.config.LinkConfig;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
@@ -61,6 +62,7 @@ final class LinkPort implements AutoCloseable {
     private final Strangers strangers = new Strangers();
     private final LinkReader reader = new LinkReader();
     private final LinkMonitor monitor;
+    private final BulkFrames bulk;
     private final List<UdpLink> retired = new ArrayList<>();
 
     /** Null if data is sent to each peer. */
@@ -90,6 +92,7 @@ final class LinkPort implements AutoCloseable {
             final IntConsumer onFailover) {
         this.host = host;
         this.counters = counters;
+        this.bulk = new BulkFrames(counters);
         this.watch = watch;
         this.monitor = new LinkMonitor(onFailover, this::groupProblem);
         this.group = settings.dataDestination() instanceof DataDestination.Multicast multicast
@@ -178,6 +181,10 @@ final class LinkPort implements AutoCloseable {
 
     LinkMonitor monitor() {
         return monitor;
+    }
+
+    BulkFrames bulk() {
+        return bulk;
     }
 
     LinkReader reader() {
@@ -288,12 +295,15 @@ final class LinkPort implements AutoCloseable {
     }
 
     /**
-     * Handles a frame that is ours and not Aeron's: a path probe, its answer, or a last will. Returns its length in
-     * bytes, 0 if it is none of these.
+     * Handles a frame that is ours and not Aeron's: a path probe, its answer, a last will or a frame of a transfer.
+     * Returns its length in bytes, 0 if it is none of these.
      *
      * @param length bytes received from the start of the frame on
      */
     int onOwnFrame(final UnsafeBuffer frame, final int length, final InetSocketAddress source, final long nowNs) {
+        if (BulkFrames.isBulk(frame)) {
+            return bulk.take(frame, length);
+        }
         final LastWill will = WillDatagram.read(frame, length);
         if (will == null) {
             final int bytes = reader.current().paths().onProbe(frame, length, source, nowNs);
@@ -396,6 +406,19 @@ final class LinkPort implements AutoCloseable {
             }
         }
         return isFull && !isTaken ? 0 : to - from;
+    }
+
+    /** Sends a frame of a transfer over one link only, because nothing would sort its copies out. */
+    void sendBulk(final int peer, final DirectBuffer envelope, final int offset, final int length) {
+        final LinkChoice choice = monitor.choice(peer);
+        for (final UdpLink link : links) {
+            if (choice.isChosen(link.number())) {
+                final ByteBuffer datagram = bulk.datagramOf(envelope, offset, length);
+                link.onSent(peer, datagram.remaining());
+                link.meter(peer).onSent(LinkStatus.Kind.DATA, 1, link.socket().send(datagram, link.addresses().of(peer)));
+                return;
+            }
+        }
     }
 
     /** Sends a receiver's report to the sender. Never by the multicast group, which the sender may not receive. */

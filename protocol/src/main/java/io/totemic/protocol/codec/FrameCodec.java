@@ -4,6 +4,8 @@
  */
 package io.totemic.protocol.codec;
 
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
@@ -38,46 +40,24 @@ public final class FrameCodec {
      * @throws IndexOutOfBoundsException if the buffer is too small and does not grow
      */
     public static int encode(final TotemMessage message, final MutableDirectBuffer buffer, final int offset) {
-        if (message instanceof RegularMessage regular) {
-            return RegularMessageCodec.encode(regular, buffer, offset);
-        }
-        if (message instanceof OrfToken token) {
-            return OrfTokenCodec.encode(token, buffer, offset);
-        }
-        if (message instanceof Forward forward) {
-            return ForwardCodec.encode(forward, buffer, offset);
-        }
-        if (message instanceof Receipt receipt) {
-            return ReceiptCodec.encode(receipt, buffer, offset);
-        }
-        if (message instanceof DiskReceipt receipt) {
-            return DiskReceiptCodec.encode(receipt, buffer, offset);
-        }
-        if (message instanceof Piece piece) {
-            return PieceCodec.encode(piece, buffer, offset);
-        }
-        if (message instanceof Join join) {
-            return JoinCodec.encode(join, buffer, offset);
-        }
-        if (message instanceof CommitToken token) {
-            return CommitTokenCodec.encode(token, buffer, offset);
-        }
-        if (message instanceof MergeDetect mergeDetect) {
-            return MergeDetectCodec.encode(mergeDetect, buffer, offset);
-        }
-        if (message instanceof Nodelist nodelist) {
-            return NodelistCodec.encode(nodelist, buffer, offset);
-        }
-        if (message instanceof Beacon beacon) {
-            return BeaconCodec.encode(beacon, buffer, offset);
-        }
-        if (message instanceof Trial trial) {
-            return TrialCodec.encode(trial, buffer, offset);
-        }
-        if (message instanceof Pulse pulse) {
-            return PulseCodec.encode(pulse, buffer, offset);
-        }
-        return TokenHoldCancelCodec.encode((TokenHoldCancel) message, buffer, offset);
+        return switch (message) {
+            case RegularMessage regular -> RegularMessageCodec.encode(regular, buffer, offset);
+            case OrfToken token -> OrfTokenCodec.encode(token, buffer, offset);
+            case Forward forward -> ForwardCodec.encode(forward, buffer, offset);
+            case Receipt receipt -> ReceiptCodec.encode(receipt, buffer, offset);
+            case DiskReceipt receipt -> DiskReceiptCodec.encode(receipt, buffer, offset);
+            case Piece piece -> PieceCodec.encode(piece, buffer, offset);
+            case Join join -> JoinCodec.encode(join, buffer, offset);
+            case CommitToken token -> CommitTokenCodec.encode(token, buffer, offset);
+            case MergeDetect detect -> MergeDetectCodec.encode(detect, buffer, offset);
+            case Nodelist nodelist -> NodelistCodec.encode(nodelist, buffer, offset);
+            case Beacon beacon -> BeaconCodec.encode(beacon, buffer, offset);
+            case Trial trial -> TrialCodec.encode(trial, buffer, offset);
+            case Pulse pulse -> PulseCodec.encode(pulse, buffer, offset);
+            case TokenHoldCancel cancel -> TokenHoldCancelCodec.encode(cancel, buffer, offset);
+            case Fetch fetch -> TransferCodec.encode(fetch, buffer, offset);
+            case Segment segment -> TransferCodec.encode(segment, buffer, offset);
+        };
     }
 
     /** Decodes a frame that {@link FrameSanity#check} has accepted. */
@@ -104,6 +84,8 @@ public final class FrameCodec {
             case FrameLayout.TYPE_DISK_RECEIPT -> DiskReceiptCodec.decode(buffer, offset, length, order, known);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.decode(buffer, offset, order);
             case FrameLayout.TYPE_PIECE -> PieceCodec.decode(buffer, offset, length, order, known);
+            case FrameLayout.TYPE_FETCH -> TransferCodec.decodeFetch(buffer, offset, order, known);
+            case FrameLayout.TYPE_SEGMENT -> TransferCodec.decodeSegment(buffer, offset, order, known);
             default -> throw new IllegalArgumentException("frame was not checked");
         };
     }

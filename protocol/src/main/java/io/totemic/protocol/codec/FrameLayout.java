@@ -34,6 +34,11 @@ public final class FrameLayout {
     public static final int TYPE_TRIAL = 11;
     public static final int TYPE_PIECE = 12;
     public static final int TYPE_DISK_RECEIPT = 13;
+    public static final int TYPE_FETCH = 14;
+    public static final int TYPE_SEGMENT = 15;
+
+    /** Length of a segment without its bytes. */
+    public static final int SEGMENT_HEADER_LENGTH = TransferCodec.SEGMENT_HEADER_LENGTH;
 
     /** Length of a trial without notes and padding. */
     public static final int TRIAL_HEADER_LENGTH = 32;

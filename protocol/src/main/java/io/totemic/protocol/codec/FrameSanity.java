@@ -46,6 +46,8 @@ public final class FrameSanity {
             case FrameLayout.TYPE_DISK_RECEIPT -> DiskReceiptCodec.check(buffer, offset, length);
             case FrameLayout.TYPE_TRIAL -> TrialCodec.check(buffer, offset, length, order);
             case FrameLayout.TYPE_PIECE -> PieceCodec.check(buffer, offset, length, order);
+            case FrameLayout.TYPE_FETCH -> TransferCodec.checkFetch(buffer, offset, length, order);
+            case FrameLayout.TYPE_SEGMENT -> TransferCodec.checkSegment(buffer, offset, length, order);
             default -> FrameFault.TYPE;
         };
     }

@@ -19,4 +19,6 @@ public sealed interface TotemMessage
                 Receipt,
                 DiskReceipt,
                 Trial,
+                Fetch,
+                Segment,
                 Piece {}

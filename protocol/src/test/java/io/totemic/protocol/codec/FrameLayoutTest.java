@@ -4,6 +4,9 @@
  */
 package io.totemic.protocol.codec;
 
+import io.totemic.protocol.message.TransferId;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.Fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Level;
@@ -224,6 +227,22 @@ class FrameLayoutTest {
                         c070 03 0a 00 00000002 00000000
                         00000001 0000000a0b0c0d0e
                         00000009 00000008
+                        """),
+                frame(
+                        "fetch",
+                        new Fetch(new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9), 4, 5, 6, 16),
+                        """
+                        70c0 03 0e 00 02000000 01000000
+                        0300000000000000 02000000 07000000 0800000000000000 09000000
+                        04000000 06000000 10000000 05000000
+                        """),
+                frame(
+                        "segment",
+                        new Segment(new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9), 4, 6, 16, Segment.UNKNOWN, new byte[] {1, 2}),
+                        """
+                        70c0 03 0f 00 01000000 02000000
+                        0300000000000000 02000000 07000000 0800000000000000 09000000
+                        04000000 06000000 02000000 10000000 ffffffff 0102
                         """),
                 frame(
                         "disk receipt",

@@ -4,6 +4,9 @@
  */
 package io.totemic.protocol.codec;
 
+import io.totemic.protocol.message.TransferId;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
@@ -53,6 +56,8 @@ final class TotemMessages {
                 trials(),
                 receipts(),
                 diskReceipts(),
+                fetches(),
+                segments(),
                 pieces(),
                 congestedTokens());
     }
@@ -159,6 +164,34 @@ final class TotemMessages {
     static Arbitrary<Receipt> receipts() {
         return Combinators.combine(nodes(), ringIds(), Arbitraries.integers(), Arbitraries.integers())
                 .as(Receipt::new);
+    }
+
+    private static Arbitrary<TransferId> transferIds() {
+        return Combinators.combine(
+                        nodes(), nodes(), Arbitraries.longs(),
+                        Combinators.combine(nodes(), Arbitraries.integers(), Arbitraries.longs()).as(DiskReceipt.Round::new),
+                        Arbitraries.integers())
+                .as(TransferId::new);
+    }
+
+    static Arbitrary<Fetch> fetches() {
+        return Combinators.combine(
+                        transferIds(),
+                        Arbitraries.integers(),
+                        Arbitraries.integers().greaterOrEqual(Fetch.DONE),
+                        Arbitraries.integers().between(0, 1 << 30),
+                        Arbitraries.integers().between(0, Fetch.LENGTH_MAX))
+                .as(Fetch::new);
+    }
+
+    static Arbitrary<Segment> segments() {
+        return Combinators.combine(
+                        transferIds(),
+                        Arbitraries.integers(),
+                        Arbitraries.integers().between(0, 1 << 30),
+                        Arbitraries.of(Segment.UNKNOWN, Integer.MAX_VALUE),
+                        Arbitraries.bytes().array(byte[].class).ofMaxSize(40))
+                .as((id, number, offset, total, bytes) -> new Segment(id, number, offset, offset + 50, total, bytes));
     }
 
     static Arbitrary<DiskReceipt> diskReceipts() {

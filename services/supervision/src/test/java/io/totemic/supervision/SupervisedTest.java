@@ -143,7 +143,8 @@ final class SupervisedTest {
                         new RingCalendar(() -> 0),
                         Optional.empty(),
                         kit.system().ignoreRef(),
-                        null)),
+                        null,
+                        kit.system().ignoreRef())),
                 new CompletableFuture<>(),
                 null,
                 new NodeResources());

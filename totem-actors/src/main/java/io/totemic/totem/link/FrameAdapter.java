@@ -4,6 +4,9 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.totem.transfer.TransferCommand;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.NodeId;
@@ -62,6 +65,7 @@ public final class FrameAdapter implements LoopDuty {
     private final ActorRef<HolderCommand> holder;
     private final ActorRef<SequencerCommand> sequencer;
     private final ActorRef<PeerSignal> lease;
+    private final ActorRef<TransferCommand> transfers;
     private final Consumer<Pause> pauses;
     private final Consumer<Throwable> failures;
 
@@ -91,6 +95,7 @@ public final class FrameAdapter implements LoopDuty {
             final ActorRef<HolderCommand> holder,
             final ActorRef<SequencerCommand> sequencer,
             final ActorRef<PeerSignal> lease,
+            final ActorRef<TransferCommand> transfers,
             final Consumer<Pause> pauses,
             final Consumer<Throwable> failures) {
         this.links = links;
@@ -105,6 +110,7 @@ public final class FrameAdapter implements LoopDuty {
         this.holder = holder;
         this.sequencer = sequencer;
         this.lease = lease;
+        this.transfers = transfers;
         this.pauses = pauses;
         this.failures = failures;
         intake.onOlderPeers(new OlderPeers.Listener() {
@@ -256,6 +262,10 @@ public final class FrameAdapter implements LoopDuty {
             membership.tell(new MembershipActor.MergeDetectReceived(mergeDetect));
         } else if (message instanceof Pulse pulse) {
             lease.tell(new PeerSignal.PulseReceived(pulse));
+        } else if (message instanceof Segment segment) {
+            transfers.tell(new TransferCommand.SegmentReceived(segment));
+        } else if (message instanceof Fetch fetch) {
+            transfers.tell(new TransferCommand.FetchReceived(fetch));
         } else if (message instanceof Beacon beacon) {
             membership.tell(new MembershipActor.BeaconReceived(beacon));
         } else if (message instanceof Trial trial) {

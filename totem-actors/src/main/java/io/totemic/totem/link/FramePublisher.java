@@ -4,6 +4,8 @@
  */
 package io.totemic.totem.link;
 
+import io.totemic.totem.transfer.TransferFrames;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.membership.MembershipFrames;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
@@ -45,7 +47,7 @@ import org.agrona.ExpandableArrayBuffer;
  *
  * <p>Called only on the ring loop, while effects are applied.
  */
-public final class FramePublisher implements TotemFrames, MembershipFrames {
+public final class FramePublisher implements TotemFrames, MembershipFrames, TransferFrames {
 
     /** Even with the longest names, these fit into the frames that all links carry. */
     private static final int NODES_IN_FRAME = 8;
@@ -195,6 +197,21 @@ public final class FramePublisher implements TotemFrames, MembershipFrames {
                         peer -> links.sendToken(peer, buffer, 0, sealed(FrameStreams.TOKEN, message, peer.value())));
             case CONTROL -> peers.forEach(peer -> sendControl(peer, message));
         }
+    }
+
+    /** These frames are numbered with the data, whose replay window is wide enough for a burst of them. */
+    @Override
+    public void sendBulk(final NodeId peer, final TotemMessage frame) {
+        if (peer.equals(self)) {
+            ownFrames.addLast(frame);
+        } else {
+            links.sendBulk(peer, buffer, 0, sealed(FrameStreams.DATA, frame, EnvelopeCodec.EVERYBODY));
+        }
+    }
+
+    @Override
+    public int segmentBytes() {
+        return Math.max(1, links.bulkBytes() - EnvelopeCodec.OVERHEAD - FrameLayout.SEGMENT_HEADER_LENGTH);
     }
 
     /** Sends a pulse to one other node. */

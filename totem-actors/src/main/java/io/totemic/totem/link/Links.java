@@ -40,6 +40,15 @@ public interface Links extends AutoCloseable {
     void sendControl(NodeId peer, DirectBuffer buffer, int offset, int length);
 
     /**
+     * Sends a frame of a transfer to one peer, at once or not at all. It waits behind no other frame, and none waits
+     * for it. The peer gets it with its control frames.
+     */
+    void sendBulk(NodeId peer, DirectBuffer buffer, int offset, int length);
+
+    /** The longest frame that {@link #sendBulk} carries at the moment. */
+    int bulkBytes();
+
+    /**
      * Replaces the nodelist and the links. Frames to nodes that remain are not lost because of it. If this node has
      * another address, frames are received there as soon as possible, and at the old one until the other nodes have
      * changed too.

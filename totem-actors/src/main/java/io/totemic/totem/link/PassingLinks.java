@@ -39,6 +39,16 @@ public abstract class PassingLinks implements Links {
     }
 
     @Override
+    public void sendBulk(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
+        links.sendBulk(peer, buffer, offset, length);
+    }
+
+    @Override
+    public int bulkBytes() {
+        return links.bulkBytes();
+    }
+
+    @Override
     public void change(final LinkPlan plan) {
         links.change(plan);
     }

@@ -171,6 +171,16 @@ class FrameIntakeTest {
         }
 
         @Override
+        public void sendBulk(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
+            send(buffer, offset, length);
+        }
+
+        @Override
+        public int bulkBytes() {
+            return 1400;
+        }
+
+        @Override
         public void sendControl(final NodeId peer, final DirectBuffer buffer, final int offset, final int length) {
             send(buffer, offset, length);
         }

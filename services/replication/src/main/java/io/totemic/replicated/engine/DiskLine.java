@@ -147,7 +147,7 @@ final class DiskLine {
         return () -> ofRound.onStored(self, version.index(), true);
     }
 
-    private static DiskReceipt.Round keyOf(final Round round) {
+    static DiskReceipt.Round keyOf(final Round round) {
         return new DiskReceipt.Round(round.opener().node(), round.opener().number(), round.number());
     }
 

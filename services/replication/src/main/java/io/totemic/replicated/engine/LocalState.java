@@ -4,6 +4,7 @@
  */
 package io.totemic.replicated.engine;
 
+import io.totemic.replicated.engine.core.TransferStep;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.replicated.Place;
@@ -40,6 +41,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     private final ReplicationSettings<S, C> settings;
     private final Clients<S, R> clients;
     private final Snapshots<S> snapshots;
+    private final TransferLine<S> transfers;
     private final ReplicaMemory<S> memory;
     private final ReplicaReport report;
 
@@ -66,6 +68,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
             final ReplicationSettings<S, C> settings,
             final Clients<S, R> clients,
             final Snapshots<S> snapshots,
+            final TransferLine<S> transfers,
             final ReplicaMemory<S> memory,
             final ReplicaReport report,
             final StateLog<S> log) {
@@ -73,6 +76,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         this.settings = settings;
         this.clients = clients;
         this.snapshots = snapshots;
+        this.transfers = transfers;
         this.memory = memory;
         this.report = report;
         this.log = log;
@@ -129,7 +133,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
     }
 
     void onDecoded(final S decoded) {
-        replace(InspectableMachine.beginningAt(machine, decoded, decodingVersion.place()), decodingVersion);
+        replace(decoded, decodingVersion);
         isDecoding = false;
         while (!isDecoding && !waiting.isEmpty()) {
             waitingBytes -= bytesOf(waiting.getFirst());
@@ -143,7 +147,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         checkpoint = null;
         waiting.clear();
         waitingBytes = 0;
-        snapshots.drop();
+        transfers.close();
         clients.hide(state);
     }
 
@@ -282,27 +286,40 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void takeSnapshot(final StateEffect.TakeSnapshot effect) {
-        snapshots.take(effect.round(), state);
+        transfers.beginInOrder(effect.round(), state);
     }
 
     @Override
     public void encodeChunk(final StateEffect.EncodeChunk effect) {
-        snapshots.encodeChunk();
+        transfers.encodeInOrder();
     }
 
     @Override
     public void dropSnapshot(final StateEffect.DropSnapshot effect) {
-        snapshots.drop();
+        transfers.endInOrder();
+    }
+
+    @Override
+    public void transfer(final TransferStep effect) {
+        transfers.on(effect, state);
     }
 
     @Override
     public void installSnapshot(final StateEffect.InstallSnapshot effect) {
         isDecoding = true;
-        decodingVersion = effect.version();
+        decodingVersion = effect.end();
         decodingBytes = effect.snapshot().remainingBytes();
         memory.onStateBytes(decodingBytes);
         report.onSnapshot(effect.snapshot().remainingBytes());
-        snapshots.decode(effect.snapshot());
+        snapshots.decode(effect.snapshot(), decoded -> {
+            S next = InspectableMachine.beginningAt(machine, decoded, effect.version().place());
+            Version reached = effect.version();
+            for (final LogEntry entry : effect.entries()) {
+                next = LogReplay.after(entry, next, reached, machine, settings.commands());
+                reached = entry.version();
+            }
+            return next;
+        });
     }
 
     @Override

@@ -101,6 +101,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private final Admission<S, C, R> admission;
     private final ReplicaMemory<S> memory;
     private final Snapshots<S> snapshots;
+    private final TransferLine<S> transfers;
     private final LocalState<S, C, R> local;
     private final BudgetShare<S> share;
     private final Exports<S, C, R> exports;
@@ -220,7 +221,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                                 .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 ticks.encoding,
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
-        local = new LocalState<>(machine, settings, clients, snapshots, memory, report, log);
+        transfers = new TransferLine<>(services.transfers(), snapshots, core, news -> self.tell(new ReplicaSignal.TransferNews<>(news)));
+        local = new LocalState<>(machine, settings, clients, snapshots, transfers, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(
                 self, settings, core, clients, this, services.resources().terms(), new DiskPromise(core, resources));
@@ -258,7 +260,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         lives.close();
         recovery.end(false);
         user.close();
-        snapshots.drop();
+        transfers.close();
         memory.close();
         resources.close();
         handOver.complete();
@@ -332,7 +334,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void end(final ServiceEnd reason) {
         ended = Optional.of(reason);
         watchdog.close();
-        snapshots.drop();
+        transfers.close();
         memory.close();
         resources.registration().sickNodes(List.of());
         recovery.end(false);
@@ -387,6 +389,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onFileWritten(written.written());
         } else if (message instanceof SnapshotStep<S, C, R> step && step.owner().equals(snapshots)) {
             onSnapshotStep(step.outcome());
+        } else if (message instanceof ReplicaSignal.TransferNews<S, C, R> told) {
+            transfers.on(told.news(), effects);
         } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
             updateShare();
         } else if (message instanceof ReplicaSignal.Adopted<S, C, R>) {
@@ -431,7 +435,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
     private void onSnapshotStep(final Snapshots.Outcome<S> outcome) {
         snapshots.onOutcome();
         if (outcome instanceof Snapshots.Encoded<S> chunk) {
-            core.onChunkEncoded(chunk.round(), chunk.bytes(), chunk.remainingBytes(), effects);
+            transfers.onEncoded(chunk, effects);
         } else if (outcome instanceof Snapshots.Decoded<S> decoded) {
             local.onDecoded(decoded.state());
             core.onInstalled(effects);

@@ -93,6 +93,8 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
 
     record SnapshotStep<S, C, R>(Snapshots<S> owner, Snapshots.Outcome<S> outcome) implements ReplicaSignal<S, C, R> {}
 
+    record TransferNews<S, C, R>(TransferLine.News news) implements ReplicaSignal<S, C, R> {}
+
     record WriteAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record WriteLifeAgain<S, C, R>() implements ReplicaSignal<S, C, R> {}

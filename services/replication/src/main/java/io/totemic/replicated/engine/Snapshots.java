@@ -4,16 +4,20 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.memory.FrozenState;
-import io.totemic.memory.HeavyWork;
-import io.totemic.protocol.ByteSource;
-import io.totemic.replicated.ReplicationSettings;
-import io.totemic.replicated.engine.core.Round;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import io.totemic.replicated.engine.core.Transfer;
 import java.util.function.Supplier;
-
+import io.totemic.replicated.ReplicationSettings;
+import java.util.Map;
+import java.util.List;
+import java.util.LinkedHashMap;
+import io.totemic.memory.HeavyWork;
+import io.totemic.memory.FrozenState;
+import java.util.concurrent.Executor;
+import java.util.concurrent.CompletableFuture;
+import io.totemic.protocol.ByteSource;
+import java.util.function.BiConsumer;
+import java.util.ArrayDeque;
 /**
  * Encodes and decodes the snapshots of one replica on other threads, one task at a time. Called only by its actor,
  * which receives each {@link Outcome} as a message.
@@ -22,33 +26,41 @@ final class Snapshots<S> {
 
     sealed interface Outcome<S> {}
 
-    record Encoded<S>(Round round, byte[] bytes, int remainingBytes) implements Outcome<S> {}
+    record Encoded<S>(Transfer transfer, byte[] bytes, int remainingBytes) implements Outcome<S> {}
 
     record Decoded<S>(S state) implements Outcome<S> {}
 
-    /** The round was over before its chunk was encoded. */
+    /** The transfer was over before its bytes were encoded. */
     record Dropped<S>() implements Outcome<S> {}
 
     record Failed<S>(Throwable failure) implements Outcome<S> {}
 
-    /** Runs on another thread when the stage of {@code turn} is complete. */
-    private record Task<S>(Supplier<CompletableFuture<?>> turn, Supplier<Outcome<S>> work) {}
+    /**
+     * Runs on another thread when the stage of {@code turn} is complete.
+     *
+     * @param transfer null for a task that decodes
+     */
+    private record Task<S>(Transfer transfer, Supplier<CompletableFuture<?>> turn, Supplier<Outcome<S>> work) {}
+
+    /** A task encodes at most so many chunks, so that other states get their turn on the threads. */
+    private static final int CHUNKS_MAX = 16;
 
     /** A state that is being sent. Only tasks use its bytes. */
     private final class Outgoing {
-        private final Round round;
+        private final Transfer transfer;
         private final FrozenState state;
+        private boolean hasBegun;
         private ByteSource bytes;
 
-        private Outgoing(final Round round, final FrozenState state) {
-            this.round = round;
+        private Outgoing(final Transfer transfer, final FrozenState state) {
+            this.transfer = transfer;
             this.state = state;
         }
 
-        private Outcome<S> nextChunk() {
+        private Outcome<S> next(final int mostBytes) {
             try {
                 bytes = bytes == null ? state.encode() : bytes;
-                return new Encoded<>(round, bytes.takeUpTo(chunkBytes), bytes.remainingBytes());
+                return new Encoded<>(transfer, bytes.takeUpTo(mostBytes), bytes.remainingBytes());
             } catch (final FrozenState.GivenUp dropped) {
                 return new Dropped<>();
             } finally {
@@ -64,10 +76,12 @@ final class Snapshots<S> {
     private final Executor threads;
     private final Ticks.Work encoding;
     private final BiConsumer<Snapshots<S>, Outcome<S>> toActor;
-    private Outgoing outgoing;
+    private final Map<Transfer, Outgoing> outgoing = new LinkedHashMap<>();
+
+    /** At most one for each transfer, and one that decodes. */
+    private final ArrayDeque<Task<S>> waiting = new ArrayDeque<>();
+
     private boolean isBusy;
-    /** A later task replaces this one, whose round is over then. */
-    private Task<S> waiting;
 
     Snapshots(
             final ReplicationSettings<S, ?> settings,
@@ -89,37 +103,43 @@ final class Snapshots<S> {
     }
 
     /** States are immutable, so the replica continues meanwhile. */
-    void take(final Round round, final S state) {
-        drop();
-        outgoing = new Outgoing(round, memory.freeze(state, false));
-        encodeChunk(outgoing.state::awaitTurn);
+    void take(final Transfer transfer, final S state) {
+        outgoing.put(transfer, new Outgoing(transfer, memory.freeze(state, false)));
     }
 
-    void encodeChunk() {
-        encodeChunk(() -> CompletableFuture.completedFuture(null));
-    }
-
-    private void encodeChunk(final Supplier<CompletableFuture<?>> turn) {
-        if (!encoding.isUnderWay()) {
-            encoding.begin();
+    /** Encodes about so many further bytes, and at least a chunk. */
+    void encode(final Transfer transfer, final int wantedBytes) {
+        final Outgoing snapshot = outgoing.get(transfer);
+        if (snapshot == null) {
+            return;
         }
-        run(new Task<>(turn, outgoing::nextChunk));
+        final int mostBytes = (int) Math.min(Math.max(wantedBytes, chunkBytes), (long) CHUNKS_MAX * chunkBytes);
+        run(new Task<>(
+                transfer,
+                snapshot.hasBegun ? () -> CompletableFuture.completedFuture(null) : snapshot.state::awaitTurn,
+                () -> snapshot.next(mostBytes)));
+        snapshot.hasBegun = true;
     }
 
-    void drop() {
-        if (outgoing != null) {
-            outgoing.state.close();
+    void drop(final Transfer transfer) {
+        final Outgoing snapshot = outgoing.remove(transfer);
+        if (snapshot != null) {
+            snapshot.state.close();
+            waiting.removeIf(task -> transfer.equals(task.transfer));
         }
-        outgoing = null;
-        waiting = null;
     }
 
-    /** Nothing else may be asked for until this is done. */
-    void decode(final ByteSource snapshot) {
+    void dropAll() {
+        List.copyOf(outgoing.keySet()).forEach(this::drop);
+        waiting.clear();
+    }
+
+    /** The outcome has the state that {@code then} makes of the snapshot. */
+    void decode(final ByteSource snapshot, final UnaryOperator<S> then) {
         final HeavyWork.Permit permit = memory.permit();
-        run(new Task<>(() -> permit.ask(snapshot.remainingBytes()), () -> {
+        run(new Task<>(null, () -> permit.ask(snapshot.remainingBytes()), () -> {
             try (permit) {
-                return new Decoded<>(codec.read(snapshot.watchedBy(permit::onProgress)));
+                return new Decoded<>(then.apply(codec.read(snapshot.watchedBy(permit::onProgress))));
             }
         }));
     }
@@ -128,19 +148,22 @@ final class Snapshots<S> {
     void onOutcome() {
         isBusy = false;
         encoding.end(false);
-        if (waiting != null && outgoing != null) {
-            encoding.begin();
-        }
-        if (waiting != null) {
-            run(waiting);
-        }
+        runNext();
+    }
+
+    private void run(final Task<S> task) {
+        waiting.addLast(task);
+        runNext();
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // each task has an outcome
-    private void run(final Task<S> task) {
-        waiting = isBusy ? task : null;
-        if (!isBusy) {
+    private void runNext() {
+        if (!encoding.isUnderWay() && waiting.stream().anyMatch(task -> task.transfer != null)) {
+            encoding.begin();
+        }
+        if (!isBusy && !waiting.isEmpty()) {
             isBusy = true;
+            final Task<S> task = waiting.removeFirst();
             task.turn.get().thenRunAsync(() -> toActor.accept(this, outcomeOf(task.work)), threads);
         }
     }

@@ -49,6 +49,7 @@ final class Agreement {
 
     private final TreeMap<GroupMember, Report> received = new TreeMap<>();
     private final Map<GroupMember, ReplicaMessage.Tell> told = new TreeMap<>();
+    private final Set<GroupMember> fetched = new TreeSet<>();
     private NewLife newLife = NewLife.WHEN_QUORATE;
     private boolean isAskedToBegin;
     private Set<GroupMember> slowSources = Set.of();
@@ -586,10 +587,21 @@ final class Agreement {
         return reports.chosen();
     }
 
-    boolean isHeldByMajority() {
+    /** This member has all that leads to the chosen state, and will continue from that where it is in force. */
+    void onFetched(final GroupMember member) {
+        fetched.add(member);
+    }
+
+    boolean hasFetched(final GroupMember member) {
+        return fetched.contains(member);
+    }
+
+    /** Whether all members or a majority of the replicas have the chosen state, so that it is in force. */
+    boolean isHeldByEnough() {
         final Version chosen = chosen();
-        final Predicate<Report> holds = report -> report.version().equals(chosen);
-        return majorities.isMajority(holds) && nextSet().isMajority(reports.nodesWhere(holds));
+        final Predicate<Report> holds = report -> report.version().equals(chosen) || hasFetched(report.member());
+        return fetched.containsAll(lagging())
+                || (majorities.isMajority(holds) && nextSet().isMajority(reports.nodesWhere(holds)));
     }
 
     /** The nodes whose replicas need no transfer. */
@@ -599,16 +611,17 @@ final class Agreement {
                 : reports.nodesWhere(reports.ofChosen().toList()::contains);
     }
 
-    boolean isHeldByAll() {
-        return reports.ofChosen().count() == reports.all().size();
+    /** The members that have reported another state than the chosen one. */
+    List<GroupMember> lagging() {
+        final Version chosen = chosen();
+        return members.stream().filter(member -> !received.get(member).version().equals(chosen)).toList();
     }
 
-    /** For each member that lacks the chosen state, the versions from which it could replay entries. */
-    List<List<Version>> basesOfLagging() {
-        final Version chosen = chosen();
+    /** The versions from which this member could replay entries; none if its state is in doubt. */
+    List<Version> basesOf(final GroupMember member) {
         return reports.all().stream()
-                .filter(report -> !report.version().equals(chosen))
-                .map(report -> report.isIntact() ? report.bases() : List.<Version>of())
+                .filter(report -> report.member().equals(member) && report.isIntact())
+                .flatMap(report -> report.bases().stream())
                 .toList();
     }
 
@@ -626,9 +639,9 @@ final class Agreement {
                 .orElseThrow();
     }
 
-    /** Whether a member other than the source has the chosen state, and is not known to be slow. */
-    boolean hasOtherSource() {
-        return holders().anyMatch(member -> !member.equals(source()) && !slowSources.contains(member));
+    /** Whether a member other than these has the chosen state, and is not known to be slow. */
+    boolean hasSourceBeside(final List<GroupMember> others) {
+        return holders().anyMatch(member -> !others.contains(member) && !slowSources.contains(member));
     }
 
     private Stream<GroupMember> holders() {

@@ -4,27 +4,33 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.ByteSource;
-import io.totemic.protocol.Effects;
 import io.totemic.protocol.RareBranch;
-import io.totemic.protocol.group.GroupMember;
-import java.util.Comparator;
-import java.util.List;
+import java.util.function.Predicate;
 import java.util.Optional;
-
+import io.totemic.protocol.MixedWith;
+import java.util.List;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.Effects;
 /**
- * One replica's part in bringing the chosen state to the members that lack it: as the entries that they have missed if
- * the source still has those, and otherwise as a snapshot.
+ * One replica's part in bringing the chosen state to the members that lack it: as the entries that each has missed if
+ * the source still has those, and otherwise as a snapshot. The bytes travel beside the ring. Only reports of how far
+ * they have got are ordered.
  *
- * <p>Source: {@code docs/decisions/0077-catching-up.md}.
+ * <p>Source: {@code docs/decisions/0191-catching-up-leaves-the-ring.md}.
  */
 final class CatchUp {
+
+    /** A receiver reports when it has got so much further, and with each tick in which it has got any further. */
+    private static final int REPORT_THOUSANDTHS = 64;
 
     private final GroupMember self;
     private final int chunkBytes;
     private final Outbox outbox;
     private final LogTail tail;
     private final Pacing pacing;
+    private final Chain chain = new Chain();
+    private final Laggards laggards = new Laggards();
 
     /** The last confirmed version of the last regular configuration; null if a state has been in force here since. */
     private Version checkpoint;
@@ -32,12 +38,17 @@ final class CatchUp {
     private Version shown = Version.UNKNOWN;
     private int snapshotsDecoding;
     private boolean hasReplayFailed;
-
-    // Of the current round, or null.
-    private SnapshotTransfer transfer;
-    private long sentBytesAtBegin;
-    private ByteSource unsentTail;
+    private boolean isOutrun;
     private LogTail.Received replayed;
+
+    // Of the current round.
+    private long sentBytesAtBegin;
+    private long reportedBytes;
+    private int reportedThousandths;
+
+    /** Null unless one is under way. */
+    @MixedWith(Level.V0_6)
+    private OrderedTransfer ordered;
 
     CatchUp(final GroupMember self, final ReplicaSettings settings, final Outbox outbox, final LogTail tail) {
         this.self = self;
@@ -51,8 +62,30 @@ final class CatchUp {
         return tail;
     }
 
+    Chain chain() {
+        return chain;
+    }
+
+    Laggards laggards() {
+        return laggards;
+    }
+
+    /** Whether a member of the current round still lacks its state. */
     boolean isTransferring() {
-        return transfer != null;
+        return ordered != null || !laggards.isEmpty();
+    }
+
+    /** Whether a member of this round may be waiting for bytes of this replica. */
+    boolean isSending(final Agreement agreement) {
+        return ordered != null ? agreement.source().equals(self) : laggards.areServedHere();
+    }
+
+    /** The members that keep the transfers of this round from ending. */
+    List<GroupMember> awaited(final Agreement agreement) {
+        if (ordered != null) {
+            return List.of(agreement.source());
+        }
+        return chain.sources().isEmpty() ? laggards.fetching() : chain.sources();
     }
 
     boolean isDecoding() {
@@ -61,26 +94,33 @@ final class CatchUp {
 
     /** A request of any member was delivered. */
     void onRequest(final Entry entry) {
-        if (transfer != null) {
+        if (isTransferring()) {
             pacing.onRequest(entry.bytes());
         }
     }
 
     /** See {@link Pacing}. */
     boolean allowsRequests(final int members) {
-        return transfer == null
-                || pacing.allowsRequests(transfer.deliveredShare(), members * (outbox.sentBytes() - sentBytesAtBegin));
+        return !isTransferring()
+                || pacing.allowsRequests(
+                        ordered == null ? laggards.share() : ordered.chunks().deliveredShare(),
+                        members * (outbox.sentBytes() - sentBytesAtBegin));
     }
 
     /** A receiver has room for only so many bytes of requests. */
     void onOutrun(final long roomBytes) {
-        if (transfer != null) {
+        if (isTransferring()) {
             pacing.onOutrun(roomBytes);
         }
     }
 
+    /** This replica has no room for what was written meanwhile, so the next round must not send it that either. */
+    void onOutrunHere() {
+        isOutrun = true;
+    }
+
     long incomingBytes() {
-        return transfer == null ? 0 : transfer.keptBytes();
+        return ordered == null ? chain.bytes() : ordered.chunks().keptBytes();
     }
 
     void onShown(final Version version) {
@@ -107,6 +147,7 @@ final class CatchUp {
         out.add(new StateEffect.Forget());
         checkpoint = null;
         tail.restartAt(Version.UNKNOWN);
+        chain.clear(out);
     }
 
     /** The versions from which this replica could replay entries, the latest first. */
@@ -117,107 +158,99 @@ final class CatchUp {
         return checkpoint == null ? List.of(tail.end()) : List.of(tail.end(), checkpoint);
     }
 
-    /** A state was chosen that not all members have. */
-    void begin(final Agreement agreement, final boolean isLacking, final Effects<ReplicaEffect> out) {
-        transfer = new SnapshotTransfer(agreement.round(), agreement.source(), isLacking);
+    /** Before its report, this replica says what it still expects of those sources that are able to send it. */
+    void resume(final Round round, final Level level, final Predicate<GroupMember> isAble, final Effects<ReplicaEffect> out) {
+        if (isOutrun || !level.transfersBesideRing()) {
+            chain.clear(out);
+        }
+        isOutrun = false;
+        final List<Version> expected = chain.resume(isAble, out);
+        if (!expected.isEmpty()) {
+            RareBranch.TRANSFER_OUTLASTS_ITS_ROUND.reach();
+            outbox.add(new ReplicaMessage.Resuming(round, expected));
+        }
+    }
+
+    /** A state was chosen. */
+    void begin(final Agreement agreement, final Level level, final Effects<ReplicaEffect> out) {
         pacing.onBegun();
         sentBytesAtBegin = outbox.sentBytes();
-        if (!agreement.source().equals(self)) {
+        reportedBytes = chain.bytes();
+        reportedThousandths = 0;
+        if (!level.transfersBesideRing()) {
+            beginInOrder(agreement, out);
             return;
         }
-        final Optional<Version> base = earliestBase(agreement);
-        if (base.isPresent()) {
-            unsentTail = ByteSource.of(tail.since(base.get()));
-            sendNext(out);
-        } else {
-            out.add(new StateEffect.TakeSnapshot(agreement.round()));
+        laggards.onChosen(agreement, out);
+        if (laggards.contains(self)) {
+            chain.add(new Transfer(agreement.round(), agreement.source(), self), agreement.chosen(), out);
+        } else if (agreement.source().equals(self)) {
+            laggards.offer(agreement, tail, out);
         }
     }
 
-    /**
-     * From where the tail serves those that it can serve; empty if a snapshot is to be sent. The others then ask for a
-     * snapshot in the next round, so nobody waits for it. But they cannot if the state is to rest on their memory.
-     */
-    private Optional<Version> earliestBase(final Agreement agreement) {
-        final List<List<Version>> ofMembers = agreement.basesOfLagging();
-        final List<Version> reached = ofMembers.stream()
-                .flatMap(bases -> bases.stream().filter(tail::reaches).findFirst().stream())
-                .toList();
-        final boolean mustServeAll = agreement.durableReplicas() == 0 && !agreement.isHeldByMajority();
-        return mustServeAll && reached.size() < ofMembers.size()
-                ? Optional.empty()
-                : reached.stream().min(Comparator.comparingLong(Version::index));
+    /** Tells the others how far this replica has got, if that is worth a message. Returns whether it has all. */
+    boolean report(final Round round, final boolean isTick) {
+        if (!laggards.contains(self) || reportedThousandths == ReplicaMessage.Fetched.ALL) {
+            return false;
+        }
+        if (chain.isComplete(round)) {
+            return true;
+        }
+        final int thousandths = Math.min(ReplicaMessage.Fetched.ALL - 1, (int) (chain.share() * ReplicaMessage.Fetched.ALL));
+        final boolean isFar =
+                thousandths >= reportedThousandths + REPORT_THOUSANDTHS && chain.bytes() >= reportedBytes + chunkBytes;
+        if (isFar || (isTick && chain.bytes() != reportedBytes)) {
+            report(round, thousandths);
+        }
+        return false;
     }
 
-    private void sendNext(final Effects<ReplicaEffect> out) {
-        if (unsentTail == null) {
-            out.add(new StateEffect.EncodeChunk());
-        } else {
-            final byte[] bytes = unsentTail.take(Math.min(chunkBytes, unsentTail.remainingBytes()));
-            outbox.add(transfer.next(true, bytes, unsentTail.remainingBytes()));
+    void report(final Round round, final int thousandths) {
+        reportedBytes = chain.bytes();
+        reportedThousandths = thousandths;
+        outbox.add(new ReplicaMessage.Fetched(round, thousandths));
+    }
+
+    /** This member has the state of the round. */
+    void onCaughtUp(final GroupMember member, final Effects<ReplicaEffect> out) {
+        final boolean wasTransferring = isTransferring();
+        laggards.remove(member, out);
+        if (member.equals(self)) {
+            chain.clear(out);
+        }
+        if (wasTransferring && !isTransferring()) {
+            pacing.onComplete();
         }
     }
 
-    void onChunkEncoded(final Round round, final byte[] bytes, final int remainingBytes) {
-        if (transfer != null && transfer.round().equals(round)) {
-            outbox.add(transfer.next(false, bytes, remainingBytes));
-        }
-    }
-
-    /** Returns the content of the transfer if this chunk completes it. Only a member that lacks it may read that. */
-    Optional<ByteSource> onChunk(
-            final GroupMember sender, final ReplicaMessage.Chunk chunk, final Effects<ReplicaEffect> out) {
-        if (transfer == null || !transfer.accepts(sender, chunk)) {
-            return Optional.empty();
-        }
-        if (!transfer.onChunk(chunk)) {
-            if (sender.equals(self)) {
-                // One at a time, so that there is capacity for other messages.
-                sendNext(out);
-            }
-            return Optional.empty();
-        }
-        if (!chunk.isTail()) {
-            tail.onStateBytes(chunk.totalBytes());
-        }
-        final ByteSource content = transfer.content();
-        pacing.onComplete();
-        endTransfer(out);
-        return Optional.of(content);
-    }
-
-    /** The transfer is complete, or its round is over. */
-    void endTransfer(final Effects<ReplicaEffect> out) {
-        if (transfer != null) {
+    /** The chain and the offers outlast the round. */
+    void onRoundOver(final Effects<ReplicaEffect> out) {
+        if (isTransferring()) {
             pacing.onGivenUp();
-            out.add(new StateEffect.DropSnapshot());
         }
-        transfer = null;
-        unsentTail = null;
+        laggards.onRoundOver();
+        endInOrder(out);
     }
 
-    void install(final ByteSource snapshot, final Version chosen, final Effects<ReplicaEffect> out) {
+    /** Has the state installed, or the entries replayed. Returns true if the replica has the state from here on. */
+    boolean apply(final Missed missed, final Effects<ReplicaEffect> out) {
+        final LogTail.Received entries = missed.entries();
+        if (missed.snapshot() == null) {
+            replayed = entries;
+            out.add(new StateEffect.Replay(isStepBack(), entries.base(), entries.entries()));
+            return false;
+        }
         snapshotsDecoding++;
-        tail.restartAt(chosen);
-        out.add(new StateEffect.InstallSnapshot(chosen, snapshot));
+        tail.onStateBytes(missed.snapshot().remainingBytes());
+        tail.restartAt(entries.base());
+        entries.entries().forEach(tail::add);
+        out.add(new StateEffect.InstallSnapshot(entries.base(), missed.snapshot(), entries.entries()));
+        return true;
     }
 
     void onInstalled() {
         snapshotsDecoding--;
-    }
-
-    /** Has the missed entries applied. Returns false if they do not lead from a state of this replica to that one. */
-    boolean replay(final ByteSource content, final Version chosen, final Effects<ReplicaEffect> out) {
-        replayed = LogTail.Received.decode(content.takeRest())
-                .filter(all -> all.end().equals(chosen))
-                .flatMap(all -> bases().stream()
-                        .flatMap(base -> all.after(base).stream())
-                        .findFirst())
-                .orElse(null);
-        if (replayed != null) {
-            out.add(new StateEffect.Replay(isStepBack(), replayed.base(), replayed.entries()));
-        }
-        return replayed != null;
     }
 
     private boolean isStepBack() {
@@ -234,8 +267,47 @@ final class CatchUp {
     }
 
     /** This replica asks for snapshots until it has one. */
-    void onReplayFailed() {
+    void onReplayFailed(final Effects<ReplicaEffect> out) {
         hasReplayFailed = true;
         replayed = null;
+        chain.clear(out);
+    }
+
+    @MixedWith(Level.V0_6)
+    private void beginInOrder(final Agreement agreement, final Effects<ReplicaEffect> out) {
+        if (!agreement.lagging().isEmpty()) {
+            ordered = new OrderedTransfer(self, chunkBytes, outbox, agreement);
+            if (agreement.source().equals(self)) {
+                ordered.send(agreement, tail, out);
+            }
+        }
+    }
+
+    @MixedWith(Level.V0_6)
+    void onChunkEncoded(final Round round, final byte[] bytes, final int remainingBytes) {
+        if (ordered != null) {
+            ordered.onChunkEncoded(round, bytes, remainingBytes);
+        }
+    }
+
+    /** Returns the transfer if this chunk completes it. */
+    @MixedWith(Level.V0_6)
+    Optional<OrderedTransfer> onChunk(
+            final GroupMember sender, final ReplicaMessage.Chunk chunk, final Effects<ReplicaEffect> out) {
+        final Optional<OrderedTransfer> complete =
+                Optional.ofNullable(ordered).filter(transfer -> transfer.onChunk(sender, chunk, out));
+        if (complete.isPresent()) {
+            pacing.onComplete();
+            endInOrder(out);
+        }
+        return complete;
+    }
+
+    @MixedWith(Level.V0_6)
+    private void endInOrder(final Effects<ReplicaEffect> out) {
+        if (ordered != null) {
+            out.add(new StateEffect.DropSnapshot());
+        }
+        ordered = null;
     }
 }

@@ -15,7 +15,7 @@ import java.util.List;
  * <table>
  *   <caption>Waits</caption>
  *   <tr><th>for<th>after<th>it
- *   <tr><td>a round, a report or a chunk<td>half a limit<td>tells the nodes of those members, see {@link Vigil}
+ *   <tr><td>a round, a report or a transfer<td>half a limit<td>tells the nodes of those members, see {@link Vigil}
  *   <tr><td>members that stand aside<td>half a limit<td>calls them back
  *   <tr><td>a ring on which reopened states count<td>half a limit<td>asks for one
  *   <tr><td>the disks of a majority<td>a limit<td>calls members back; a tick after the ring has carried that call,

@@ -6,8 +6,8 @@ package io.totemic.replicated.engine.core;
 
 /**
  * Keeps writers from outrunning a transfer for ever. Its receiver holds all requests back, and asks for a new transfer
- * if they become too many. All members see that in the order. From then on they send requests only in step with the
- * chunks, until a transfer is complete.
+ * if they become too many. All members see that in the order. From then on they send requests only in step with its
+ * reports, until a transfer is complete.
  */
 final class Pacing {
 

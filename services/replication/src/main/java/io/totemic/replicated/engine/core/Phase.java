@@ -18,11 +18,11 @@ enum Phase {
     LACKING_RING,
     /** This replica has the chosen state, which is not in force until more members have received it. */
     SHARING,
-    /** This replica is receiving the chosen state, which is not in force until the last chunk is delivered. */
+    /** This replica is receiving the chosen state, which is not in force until more members have received it. */
     RECEIVING,
     /** The chosen state is in force at other members, and this replica is still receiving it. */
     BEHIND,
-    /** The chosen state is in force at other members. This replica cannot reach it, and has asked for another round. */
+    /** The chosen state may be in force elsewhere. This replica cannot reach it, and has asked for another round. */
     OUTRUN,
     /** The chosen state is in force, and this replica applies commands to it. */
     IN_FORCE,
@@ -42,6 +42,11 @@ enum Phase {
     /** Whether the round has chosen a state. */
     boolean hasChosen() {
         return this == SHARING || this == RECEIVING || isInForceSomewhere();
+    }
+
+    /** Whether the round has chosen a state that this replica does not have. */
+    boolean lacksState() {
+        return this == RECEIVING || this == BEHIND || this == OUTRUN;
     }
 
     /** Whether some member applies the commands that are delivered. */

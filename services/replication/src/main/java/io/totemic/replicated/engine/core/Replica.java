@@ -33,11 +33,11 @@ import java.util.function.Function;
  *   <li>When the last member's report is delivered, the greatest version is chosen, if {@link Agreement} allows it. The
  *       first member that has that state sends it to those that lack it ({@link CatchUp}).
  *   <li>If a majority has the state, it is in force at that place, and the others follow when they have received it.
- *       Otherwise it is in force where its last chunk is delivered. Commands that are delivered in between are applied
- *       then, in their order.
+ *       Otherwise it is in force where enough members have said that they have received it. Commands that are
+ *       delivered in between are applied then, in their order.
  * </ol>
  *
- * <p>Another change before that starts the procedure again; so does the death of the member that sends the state.
+ * <p>Another change before that starts the procedure again, but what is being received is not lost by that.
  *
  * <b>Everything that is decided is decided by a place in the order of a ring</b>, whether it is delivered in the
  * regular configuration or in the transitional one that ends the ring, up to its first gap. So two replicas that come
@@ -248,6 +248,7 @@ public final class Replica {
             final ReplicaMessage.Troubles troubles,
             final Effects<ReplicaEffect> out) {
         deadlines.onTroubles(troubles);
+        rounds.reportTransfer(true, out);
         deadlines.onTick(nowNs, limitNs, out);
         send(out);
     }
@@ -499,7 +500,7 @@ public final class Replica {
 
     /** See {@link ReplicaEffect.AwaitEarlierLeases}. */
     public void onEarlierLeasesOver(final Round round, final Effects<ReplicaEffect> out) {
-        rounds.tell(round);
+        rounds.tell(round, out);
         send(out);
     }
 
@@ -515,7 +516,7 @@ public final class Replica {
         tail.onStateBytes(stateBytes);
     }
 
-    /** The length of the chunks of a state that this replica has received so far. */
+    /** The bytes of a state that this replica has received so far. */
     public long incomingBytes() {
         return catchUp.incomingBytes();
     }
@@ -526,7 +527,20 @@ public final class Replica {
         send(out);
     }
 
+    /** The next bytes of a transfer that this replica fetches. The total is negative until its source knows it. */
+    public void onTransferred(final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
+        rounds.onTransferred(transfer, bytes, totalBytes, out);
+        proceed(out);
+    }
+
+    /** The rest of that transfer will not come. */
+    public void onTransferLost(final Transfer transfer, final Effects<ReplicaEffect> out) {
+        rounds.onTransferLost(transfer, out);
+        send(out);
+    }
+
     /** The next chunk of the snapshot that was taken for this round, and how many bytes follow it. */
+    @MixedWith(Level.V0_6)
     public void onChunkEncoded(
             final Round round, final byte[] bytes, final int remainingBytes, final Effects<ReplicaEffect> out) {
         catchUp.onChunkEncoded(round, bytes, remainingBytes);
@@ -550,7 +564,7 @@ public final class Replica {
      * They fail, or take too long. Returns whether a snapshot follows; if not, the replica must finish them or end.
      */
     public boolean onReplayFailed(final Effects<ReplicaEffect> out) {
-        final boolean isAsked = rounds.askForSnapshot();
+        final boolean isAsked = rounds.askForSnapshot(out);
         send(out);
         return isAsked;
     }

@@ -82,7 +82,17 @@ public sealed interface ReplicaMessage {
     @MixedWith(Level.V0_6)
     record Stored(Round round, long index) implements ReplicaMessage {}
 
-    /** The sender has received the state that this round has chosen. */
+    /** Comes before a report. Transfers of earlier rounds will lead the sender to these versions, the latest first. */
+    record Resuming(Round round, List<Version> versions) implements ReplicaMessage {}
+
+    /** The sender has fetched so many thousandths of what leads it to the state that this round has chosen. */
+    record Fetched(Round round, int thousandths) implements ReplicaMessage {
+
+        /** From here on the sender counts among those that have the state. */
+        public static final int ALL = 1000;
+    }
+
+    /** The sender continues from the state that this round has chosen. */
     record CaughtUp(Round round) implements ReplicaMessage {}
 
     /** The sender gives up the transfer of this round, because it can hold back only so many bytes of requests. */
@@ -139,6 +149,7 @@ public sealed interface ReplicaMessage {
      * @param totalBytes length of the state
      * @param bytes must not be modified
      */
+    @MixedWith(Level.V0_6)
     record Chunk(Round round, boolean isTail, int offset, int totalBytes, byte[] bytes) implements ReplicaMessage {
         boolean isLast() {
             return offset + bytes.length >= totalBytes;
@@ -150,6 +161,8 @@ public sealed interface ReplicaMessage {
         final boolean decidesNothing = this instanceof Open
                 || this instanceof Stored
                 || this instanceof CaughtUp
+                || this instanceof Resuming
+                || (this instanceof Fetched fetched && fetched.thousandths < Fetched.ALL)
                 || this instanceof Outrun
                 || this instanceof Erased
                 || this instanceof Notice
@@ -227,6 +240,15 @@ public sealed interface ReplicaMessage {
         if (this instanceof CaughtUp caughtUp) {
             return begin(22, caughtUp.round, 0).array();
         }
+        if (this instanceof Resuming resuming) {
+            final ByteBuffer buffer = begin(23, resuming.round, 1 + resuming.versions.size() * Version.BYTES)
+                    .put((byte) resuming.versions.size());
+            resuming.versions.forEach(version -> version.encode(buffer));
+            return buffer.array();
+        }
+        if (this instanceof Fetched fetched) {
+            return begin(24, fetched.round, Character.BYTES).putChar((char) fetched.thousandths).array();
+        }
         if (this instanceof Erased erased) {
             return begin(21, erased.round, 1)
                     .put((byte) (erased.isComplete ? 1 : 0))
@@ -290,6 +312,8 @@ public sealed interface ReplicaMessage {
                 case 20 -> new Outrun(getRound(buffer), buffer.getLong());
                 case 21 -> new Erased(getRound(buffer), buffer.get() != 0);
                 case 22 -> new CaughtUp(getRound(buffer));
+                case 23 -> new Resuming(getRound(buffer), bases(buffer));
+                case 24 -> new Fetched(getRound(buffer), Math.min(Fetched.ALL, buffer.getChar()));
                 default -> NoticeCodec.decode(bytes[0], buffer);
             };
         } catch (final BufferUnderflowException | IllegalArgumentException e) {

@@ -24,18 +24,18 @@ import java.util.Set;
  * file {@code rounds-table.txt} of the tests has the effects of every cell.
  *
  * <pre>
- * phase         MEMBERS  OPEN       LAST_REPORT  BEGIN     STATE_COMPLETE  NO_WAY_TO_CATCH_UP  a command is
- * IDLE          changed  -          -            -         -               -                   refused
- * OPENING       changed  REPORTING  -            -         -               -                   held
- * REPORTING     changed  REPORTING  decision     -         -               -                   held
- * NOT_ENOUGH    changed  REPORTING  -            decision  -               -                   refused
- * LACKING_RING  changed  REPORTING  -            decision  -               -                   refused
- * SHARING       changed  REPORTING  -            -         IN_FORCE        -                   held
- * RECEIVING     changed  REPORTING  -            -         IN_FORCE        OUTRUN              held
- * BEHIND        changed  REPORTING  -            -         IN_FORCE        OUTRUN              held
- * OUTRUN        changed  REPORTING  -            -         IN_FORCE        OUTRUN              held
- * IN_FORCE      changed  REPORTING  -            -         -               -                   applied
- * DISOWNED      -        -          -            -         -               -                   refused
+ * phase         MEMBERS  OPEN       LAST_REPORT  BEGIN     STATE_COMPLETE  OTHERS_COMPLETE  NO_WAY_TO_CATCH_UP
+ * IDLE          changed  -          -            -         -               -                -
+ * OPENING       changed  REPORTING  -            -         -               -                -
+ * REPORTING     changed  REPORTING  decision     -         -               -                -
+ * NOT_ENOUGH    changed  REPORTING  -            decision  -               -                -
+ * LACKING_RING  changed  REPORTING  -            decision  -               -                -
+ * SHARING       changed  REPORTING  -            -         IN_FORCE        -                -
+ * RECEIVING     changed  REPORTING  -            -         IN_FORCE        BEHIND           OUTRUN
+ * BEHIND        changed  REPORTING  -            -         IN_FORCE        -                OUTRUN
+ * OUTRUN        changed  REPORTING  -            -         IN_FORCE        -                OUTRUN
+ * IN_FORCE      changed  REPORTING  -            -         -               -                -
+ * DISOWNED      -        -          -            -         -               -                -
  *
  * changed   OPENING, or IDLE without quorum and while the replica stands aside
  * decision  NOT_ENOUGH, LACKING_RING, SHARING, RECEIVING, BEHIND, IN_FORCE or DISOWNED, as {@link Agreement} says
@@ -52,9 +52,12 @@ enum RoundInput {
     LAST_REPORT,
     /** An operator has forced a recovery. */
     BEGIN,
-    /** The last chunk of the chosen state was delivered, and this replica has that state. */
+    /** Enough members have the chosen state, and so has this replica. */
     STATE_COMPLETE,
-    /** This replica has no room for more commands, or cannot apply the entries that it has received. */
+
+    /** Enough members have the chosen state, without this replica. */
+    OTHERS_COMPLETE,
+    /** This replica has no room for more commands, has lost a transfer, or cannot apply what it has received. */
     NO_WAY_TO_CATCH_UP;
 
     private static final Set<Phase> DECISIONS =
@@ -62,15 +65,15 @@ enum RoundInput {
 
     /** Whether this input can take a replica from one phase to the other. */
     boolean leads(final Phase from, final Phase to) {
-        final boolean lacksState = from == RECEIVING || from == BEHIND || from == OUTRUN;
         return from != DISOWNED
                 && switch (this) {
                     case MEMBERS -> to == IDLE || to == OPENING;
                     case OPEN -> from != IDLE && (to == REPORTING || to == DISOWNED);
                     case LAST_REPORT -> from == REPORTING && DECISIONS.contains(to);
                     case BEGIN -> from.isUndecided() && DECISIONS.contains(to);
-                    case STATE_COMPLETE -> (lacksState || from == SHARING) && to == IN_FORCE;
-                    case NO_WAY_TO_CATCH_UP -> lacksState && to == OUTRUN;
+                    case STATE_COMPLETE -> (from.lacksState() || from == SHARING) && to == IN_FORCE;
+ case OTHERS_COMPLETE -> from == RECEIVING && to == BEHIND;
+                    case NO_WAY_TO_CATCH_UP -> from.lacksState() && to == OUTRUN;
                 };
     }
 }

@@ -4,6 +4,8 @@
  */
 package io.totemic.replicated.engine.core;
 
+import java.util.Set;
+import java.util.Optional;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
@@ -255,7 +257,7 @@ public final class Rounds {
     private void forgetRound(final Effects<ReplicaEffect> out) {
         durability.onRoundOver(out);
         agreement = null;
-        catchUp.endTransfer(out);
+        catchUp.onRoundOver(out);
     }
 
     private void giveUpHeld(final Effects<ReplicaEffect> out) {
@@ -332,17 +334,17 @@ public final class Rounds {
             confirm(out);
         } else if (message instanceof ReplicaMessage.CaughtUp caughtUp && isCurrent(caughtUp.round())) {
             nodesInForce = nodesInForce.plus(sender.node());
+            catchUp.onCaughtUp(sender, out);
+        } else if (message instanceof ReplicaMessage.Resuming resuming && isCurrent(resuming.round())) {
+            catchUp.laggards().onResuming(sender, resuming.versions());
+        } else if (message instanceof ReplicaMessage.Fetched fetched && isCurrent(fetched.round())) {
+            onFetched(sender, fetched.thousandths(), out);
         } else if (message instanceof ReplicaMessage.Open open) {
             onOpen(new Round(open.ringSeq(), sender, open.number()), open.roster(), out);
         } else if (message instanceof ReplicaMessage.Tell tell) {
             onTell(sender, tell, position, out);
         } else if (message instanceof ReplicaMessage.Chunk chunk) {
-            progress++;
-            if (chunk.offset() == 0 && !chunk.isLast() && (phase == Phase.SHARING || phase == Phase.RECEIVING)) {
-                // No write is made until this long transfer ends, unless a node returns that has most of the state.
-                out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.ABSENT_NODES));
-            }
-            catchUp.onChunk(sender, chunk, out).ifPresent(content -> onTransferred(chunk.isTail(), content, out));
+            onChunk(sender, chunk, out);
         } else if (message instanceof ReplicaMessage.Begin begin) {
             onBegin(begin, position, out);
         } else if (message instanceof ReplicaMessage.Outrun outrun && isCurrent(outrun.round())) {
@@ -378,13 +380,14 @@ public final class Rounds {
         held.add(sender, entry);
         if (held.bytes() > settings.heldBackBytesMax() && phase == Phase.BEHIND) {
             enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
+            catchUp.onOutrunHere();
             open();
         }
     }
 
     /** About the memory of the commands that wait for a state. */
     public long heldBackHeapBytes() {
-        return held.heapBytes();
+        return held.heapBytes() + catchUp.chain().laterBytes();
     }
 
     /** The members that take part in the current round. */
@@ -396,6 +399,7 @@ public final class Rounds {
     void onShortOfMemory() {
         if (phase == Phase.BEHIND) {
             enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
+            catchUp.onOutrunHere();
             outbox.add(new ReplicaMessage.Outrun(agreement.round(), held.bytes()));
             open();
         }
@@ -430,15 +434,17 @@ public final class Rounds {
         } else if (settings.hasLeasedReads() || following.awaitsLeases()) {
             out.add(new ReplicaEffect.AwaitEarlierLeases(round));
         } else {
-            tell(round);
+            tell(round, out);
         }
     }
 
     /** Reports the state, unless that round is over. */
-    void tell(final Round round) {
+    void tell(final Round round, final Effects<ReplicaEffect> out) {
         if (!isCurrent(round)) {
             return;
         }
+        final Set<GroupMember> slow = attendance.slowSources();
+        catchUp.resume(round, level(), source -> members.contains(source) && !slow.contains(source), out);
         final boolean isWitnessed = version().isKnown() && custody.isWitnessed();
         outbox.add(new ReplicaMessage.Tell(
                 round,
@@ -584,32 +590,114 @@ public final class Rounds {
     private void continueFromChosen(final RoundInput input, final Effects<ReplicaEffect> out) {
         history.continueFrom(agreement.versionOf(self, version()));
         final boolean hasChosenState = version().equals(agreement.chosen());
-        if (!agreement.isHeldByAll()) {
-            catchUp.begin(agreement, !hasChosenState, out);
-        }
-        if (!agreement.isHeldByAll() && !agreement.isHeldByMajority()) {
+        catchUp.begin(agreement, level(), out);
+        if (!agreement.isHeldByEnough()) {
             enter(input, hasChosenState ? Phase.SHARING : Phase.RECEIVING);
         } else if (hasChosenState) {
             goOn(input, out);
         } else {
-            enter(input, Phase.BEHIND);
-            // The state of this replica is outdated from here on.
-            custody.onOutdated();
+            fallBehind(input);
         }
     }
 
-    private void onTransferred(final boolean isTail, final ByteSource content, final Effects<ReplicaEffect> out) {
-        if (phase == Phase.IN_FORCE) {
-            // The chunks were for other members.
+    private void fallBehind(final RoundInput input) {
+        enter(input, Phase.BEHIND);
+        custody.onOutdated();
+    }
+
+    private Level level() {
+        return ring.configuration().level();
+    }
+
+    /** Bytes of a transfer have arrived, beside the order. */
+    void onTransferred(final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
+        if (catchUp.chain().onBytes(transfer, bytes, totalBytes, out)) {
+            progress++;
+            reportTransfer(false, out);
+        }
+    }
+
+    /**
+     * Says how far the transfers have got, or goes on with them. What arrives after the end of a ring waits for the
+     * next round, because this replica may have missed commands of this one.
+     */
+    void reportTransfer(final boolean isTick, final Effects<ReplicaEffect> out) {
+        if (!phase.lacksState() || ring.isTransitional() || !catchUp.report(agreement.round(), isTick)) {
+            return;
+        }
+        if (!catchUp.chain().leadsFrom(agreement.basesOf(self))) {
+            askForSnapshot(out);
+        } else if (phase == Phase.RECEIVING) {
+            catchUp.report(agreement.round(), ReplicaMessage.Fetched.ALL);
+        } else if (phase == Phase.BEHIND) {
+            continueWith(catchUp.chain().take(), out);
+        }
+    }
+
+    /** The next round sends what is missing, perhaps from another source. */
+    void onTransferLost(final Transfer transfer, final Effects<ReplicaEffect> out) {
+        if (catchUp.chain().onLost(transfer, out) && (phase == Phase.RECEIVING || phase == Phase.BEHIND)) {
+            RareBranch.TRANSFER_IS_LOST.reach();
+            giveUpRound();
+        }
+    }
+
+    private void onFetched(final GroupMember sender, final int thousandths, final Effects<ReplicaEffect> out) {
+        progress++;
+        catchUp.laggards().onFetched(sender, thousandths);
+        if (phase != Phase.SHARING && phase != Phase.RECEIVING) {
+            return;
+        }
+        if (thousandths < ReplicaMessage.Fetched.ALL) {
+            askForAbsentNodes(out);
+            return;
+        }
+        agreement.onFetched(sender);
+        if (!agreement.isHeldByEnough()) {
             return;
         }
         if (phase == Phase.SHARING) {
             goOn(RoundInput.STATE_COMPLETE, out);
-        } else if (!isTail) {
-            catchUp.install(content, agreement.chosen(), out);
+            return;
+        }
+        if (!agreement.hasFetched(self)) {
+            fallBehind(RoundInput.OTHERS_COMPLETE);
+        }
+        if (catchUp.chain().isComplete(agreement.round()) && catchUp.chain().leadsFrom(agreement.basesOf(self))) {
+            continueWith(catchUp.chain().take(), out);
+        }
+    }
+
+    /** No write is made until a long transfer ends, unless a node returns that has most of the state. */
+    private static void askForAbsentNodes(final Effects<ReplicaEffect> out) {
+        out.add(new ReplicaEffect.Ask(ReplicaEffect.Need.ABSENT_NODES));
+    }
+
+    @MixedWith(Level.V0_6)
+    private void onChunk(final GroupMember sender, final ReplicaMessage.Chunk chunk, final Effects<ReplicaEffect> out) {
+        progress++;
+        if (chunk.offset() == 0 && !chunk.isLast() && (phase == Phase.SHARING || phase == Phase.RECEIVING)) {
+            askForAbsentNodes(out);
+        }
+        final Optional<OrderedTransfer> complete = catchUp.onChunk(sender, chunk, out);
+        if (complete.isPresent() && phase == Phase.SHARING) {
+            goOn(RoundInput.STATE_COMPLETE, out);
+        } else if (complete.isPresent() && phase != Phase.IN_FORCE) {
+            if (phase == Phase.RECEIVING) {
+                agreement.onFetched(self);
+            }
+            final Optional<Missed> missed = complete.get().missed(chunk.isTail(), catchUp.bases(), agreement.chosen());
+            if (missed.isPresent()) {
+                continueWith(missed.get(), out);
+            } else if (!askForSnapshot(out)) {
+                throw new IllegalStateException("the entries from " + agreement.source() + " do not follow " + version());
+            }
+        }
+    }
+
+    private void continueWith(final Missed missed, final Effects<ReplicaEffect> out) {
+        if (catchUp.apply(missed, out)) {
             onCaughtUp(out);
-        } else if (!catchUp.replay(content, agreement.chosen(), out) && !askForSnapshot()) {
-            throw new IllegalStateException("the entries from " + agreement.source() + " do not follow " + version());
         }
     }
 
@@ -620,20 +708,25 @@ public final class Rounds {
     }
 
     /** Opens a round that sends a snapshot; false if the others already rely on the memory of this replica. */
-    boolean askForSnapshot() {
-        if (phase == Phase.RECEIVING && agreement.durableReplicas() == 0) {
+    boolean askForSnapshot(final Effects<ReplicaEffect> out) {
+        if (agreement.hasFetched(self) && agreement.durableReplicas() == 0) {
             return false;
         }
+        catchUp.onReplayFailed(out);
+        giveUpRound();
+        return true;
+    }
+
+    private void giveUpRound() {
         enter(RoundInput.NO_WAY_TO_CATCH_UP, Phase.OUTRUN);
         custody.onOutdated();
-        catchUp.onReplayFailed();
         open();
-        return true;
     }
 
     /** The chosen state is in force, and this replica continues from it. */
     private void goOn(final RoundInput input, final Effects<ReplicaEffect> out) {
         enter(input, Phase.IN_FORCE);
+        catchUp.onCaughtUp(self, out);
         RareBranch.ROUND_IN_FORCE_AS_RING_ENDS.reachIf(ring.isTransitional());
         custody.onInForce(agreement, ring.configuration());
         mostNodes = Math.max(mostNodes, (int)
@@ -667,7 +760,7 @@ public final class Rounds {
 
     @MixedWith(Level.V0_6)
     private void reportInOrder(final long index) {
-        if (!ring.configuration().level().sharesOneLog() && index > durability.confirmedIndex()) {
+        if (!level().sharesOneLog() && index > durability.confirmedIndex()) {
             outbox.add(new ReplicaMessage.Stored(agreement.round(), index));
         }
     }
@@ -708,7 +801,7 @@ public final class Rounds {
 
     // What this replica waits for; see Deadlines.
 
-    /** Changes when a round is decided, a chunk is delivered, or more is confirmed. */
+    /** Changes when a round is decided, a transfer gets further, or more is confirmed. */
     long progress() {
         return 31 * progress + durability.confirmedIndex();
     }
@@ -730,10 +823,10 @@ public final class Rounds {
         return (phase.isAgreeing() || catchUp.isTransferring()) && !ring.isTransitional();
     }
 
-    /** Those that owe a report or a chunk, or the member that has to open the round. */
+    /** Those that owe a report or bytes of a state, or the member that has to open the round. */
     List<GroupMember> awaitedMembers() {
         if (!phase.isAgreeing()) {
-            return List.of(agreement.source());
+            return catchUp.awaited(agreement);
         }
         return phase == Phase.OPENING ? members.stream().limit(1).toList() : agreement.silent();
     }
@@ -748,12 +841,13 @@ public final class Rounds {
         if (awaited.contains(self)) {
             return false;
         }
-        return settings.policy().mayBeLost() || (version().isKnown() && 2 * rest > mostReplicas());
+        final boolean isStateLeft = phase.hasChosen() ? agreement.hasSourceBeside(awaited) : version().isKnown();
+        return settings.policy().mayBeLost() || (isStateLeft && 2 * rest > mostReplicas());
     }
 
     /** Opens a round in which another member sends the state, if this one is sending it and there is another. */
     void passTransferOn() {
-        if (catchUp.isTransferring() && agreement.source().equals(self) && agreement.hasOtherSource()) {
+        if (catchUp.isSending(agreement) && agreement.hasSourceBeside(List.of(self))) {
             RareBranch.ROUND_PASSES_TRANSFER_ON.reach();
             open();
         }

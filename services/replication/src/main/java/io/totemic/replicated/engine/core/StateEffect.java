@@ -4,11 +4,13 @@
  */
 package io.totemic.replicated.engine.core;
 
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.ByteSource;
 import java.util.List;
 
 /** An effect on the state. While a snapshot is decoded, these wait in their order, and other effects overtake them. */
-public sealed interface StateEffect extends ReplicaEffect {
+public sealed interface StateEffect extends ReplicaEffect permits TransferStep, StateEffect.Apply, StateEffect.Retain, StateEffect.Renumber, StateEffect.Confirm, StateEffect.Abandon, StateEffect.Read, StateEffect.Forget, StateEffect.KeepFile, StateEffect.Relabel, StateEffect.KeepCheckpoint, StateEffect.Replay, StateEffect.TakeSnapshot, StateEffect.EncodeChunk, StateEffect.DropSnapshot, StateEffect.InstallSnapshot {
 
     /** Calls the method of the handler for this effect. */
     void applyTo(StateHandler handler);
@@ -130,6 +132,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Begin to encode the state as it is now, and pass the first chunk to {@link Replica#onChunkEncoded}. */
+    @MixedWith(Level.V0_6)
     record TakeSnapshot(Round round) implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
@@ -138,6 +141,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** Pass the next chunk of the snapshot to {@link Replica#onChunkEncoded}. */
+    @MixedWith(Level.V0_6)
     record EncodeChunk() implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
@@ -146,6 +150,7 @@ public sealed interface StateEffect extends ReplicaEffect {
     }
 
     /** No more chunks of the snapshot are needed, if one was taken. */
+    @MixedWith(Level.V0_6)
     record DropSnapshot() implements StateEffect {
         @Override
         public void applyTo(final StateHandler handler) {
@@ -153,8 +158,14 @@ public sealed interface StateEffect extends ReplicaEffect {
         }
     }
 
-    /** Replace the state by this encoded one, then call {@link Replica#onInstalled}. */
-    record InstallSnapshot(Version version, ByteSource snapshot) implements StateEffect {
+    /** Replace the state by this encoded one with these entries after it, then call {@link Replica#onInstalled}. */
+    record InstallSnapshot(Version version, ByteSource snapshot, List<LogEntry> entries) implements StateEffect {
+
+        /** The version after the last entry. */
+        public Version end() {
+            return entries.isEmpty() ? version : entries.getLast().version();
+        }
+
         @Override
         public void applyTo(final StateHandler handler) {
             handler.installSnapshot(this);
@@ -192,5 +203,7 @@ public sealed interface StateEffect extends ReplicaEffect {
         void dropSnapshot(DropSnapshot effect);
 
         void installSnapshot(InstallSnapshot effect);
+
+        void transfer(TransferStep effect);
     }
 }

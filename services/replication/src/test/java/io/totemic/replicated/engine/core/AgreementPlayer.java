@@ -132,8 +132,8 @@ final class AgreementPlayer {
             final boolean isNewLife = agreement.isNewLife() || agreement.isAdoption();
             parts.add((isNewLife ? "new life from " : "continue from ")
                     + agreement.source().node());
-            if (!agreement.isHeldByAll()) {
-                parts.add(agreement.isHeldByMajority() ? "send meanwhile" : "send first");
+            if (!agreement.lagging().isEmpty()) {
+                parts.add(agreement.isHeldByEnough() ? "send meanwhile" : "send first");
             }
         }
         if (agreement.hasTooFewCopies()) {

@@ -4,6 +4,10 @@
  */
 package io.totemic.replicated.engine.core;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import io.totemic.protocol.Level;
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.replicated.core.NewLife;
@@ -23,8 +27,10 @@ final class CatchUpTest {
         agree(1, 2, 3);
     }
 
-    @Test
-    void shouldSendOnlyWhatWasMissed() {
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldSendOnlyWhatWasMissed(final Level level) {
+        group.level = level;
         write("a", 1, 2, 3);
         missOnThird("bc");
         agree(1, 2, 3);
@@ -33,8 +39,10 @@ final class CatchUpTest {
         assertAllServe("[]a[12]bc[123]");
     }
 
-    @Test
-    void shouldLetEachMemberSkipWhatItHas() {
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldLetEachMemberSkipWhatItHas(final Level level) {
+        group.level = level;
         write("a", 1, 2);
         write("b", 1);
         agree(1, 2, 3);
@@ -44,8 +52,10 @@ final class CatchUpTest {
         assertAllServe("[]ab[123]");
     }
 
-    @Test
-    void shouldTakeBackWhatAWriterAppliedWhenItWasCutOff() {
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldTakeBackWhatAWriterAppliedWhenItWasCutOff(final Level level) {
+        group.level = level;
         group.on(3).execute("x");
         group.transitional(3);
         group.deliver(3, 3);
@@ -86,8 +96,10 @@ final class CatchUpTest {
         assertAllServe("[]a[12]b[123]");
     }
 
-    @Test
-    void shouldSendASnapshotBeyondTheTail() {
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldSendASnapshotBeyondTheTail(final Level level) {
+        group.level = level;
         missOnThird("a".repeat(30));
         agree(1, 2, 3);
 
@@ -95,18 +107,134 @@ final class CatchUpTest {
         assertAllServe("[][12]" + "a".repeat(30) + "[123]");
     }
 
-    @Test
-    void shouldSendASnapshotIfOneMemberNeedsIt() {
+    @ParameterizedTest
+    @CsvSource({"V0_6, snapshot", "V0_7, 1 entries"})
+    void shouldSendEachMemberWhatItAloneNeeds(final Level level, final String ofSecond) {
+        group.level = level;
         write("a", 1);
         group.restart(3);
+
         agree(1, 2, 3);
 
-        assertThat(group.on(2).received).containsExactly("snapshot");
+        assertThat(group.on(2).received).containsExactly(ofSecond);
+        assertThat(group.on(3).received).containsExactly("snapshot");
         assertAllServe("[]a[12]");
     }
 
     @Test
-    void shouldAskForASnapshotIfAMissedCommandFails() {
+    void shouldBeInForceAsSoonAsAMajorityHasTheState() {
+        write("a", 1);
+        group.restart(3);
+        group.on(3).allowedBytes = 0;
+
+        agree(1, 2, 3);
+        write("b", 1, 2, 3);
+
+        assertThat(group.on(1).answers).endsWith("2 done []a[12]b");
+        assertThat(group.on(3).core.phase()).isEqualTo(Phase.BEHIND);
+        release(3);
+        assertAllServe("[]a[12]b");
+    }
+
+    @Test
+    void shouldNotBeInForceWhileOnlyItsSourceHasTheState() {
+        write("a", 1);
+        group.on(2).allowedBytes = 0;
+        group.on(3).allowedBytes = 0;
+
+        agree(1, 2, 3);
+
+        assertThat(group.on(1).core.phase()).isEqualTo(Phase.SHARING);
+    }
+
+    @Test
+    void shouldFetchNoByteOfASnapshotTwiceAlthoughRingsChange() {
+        final String large = beginLongTransfer();
+
+        for (final String command : List.of("a", "b", "c")) {
+            write(command, 1, 2, 3);
+            group.on(3).allowedBytes = 200;
+            agree(1, 2, 3);
+        }
+        release(3);
+
+        assertThat(group.on(3).received).containsExactly("snapshot and 6");
+        assertThat(group.on(3).fetchedBytes).isBetween(large.length(), large.length() + 600);
+        assertAllServe("[]" + large + "[12]a[12]b[12]c[12]");
+        assertThat(group.on(1).offers).isEmpty();
+    }
+
+    @Test
+    void shouldGoOnWithASnapshotAfterItsOwnAbsence() {
+        final String large = beginLongTransfer();
+        missOnThird("a");
+
+        agree(1, 2, 3);
+        release(3);
+
+        assertThat(group.on(3).received).containsExactly("snapshot and 3");
+        assertAllServe("[]" + large + "[12][12]a[12]");
+    }
+
+    @Test
+    void shouldBeginAgainWithAnotherSourceIfTheFirstIsGone() {
+        final String large = beginLongTransfer();
+
+        agree(2, 3);
+        group.on(3).allowedBytes = Integer.MAX_VALUE;
+        group.deliverAll(2, 3);
+
+        assertThat(group.on(3).received).containsExactly("snapshot");
+        assertThat(group.on(3).state).isEqualTo("[]" + large + "[12][2]");
+    }
+
+    @Test
+    void shouldBeginAgainIfMoreWasWrittenMeanwhileThanTheTailHolds() {
+        final String large = beginLongTransfer();
+        missOnThird("a".repeat(30));
+
+        agree(1, 2, 3);
+        release(3);
+
+        assertThat(group.on(3).received).containsExactly("snapshot");
+        assertAllServe("[]" + large + "[12][12]" + "a".repeat(30) + "[12]");
+    }
+
+    @Test
+    void shouldKeepABoundedNumberOfTransfersWhileOneStalls() {
+        beginLongTransfer();
+        final Transfer stalled = group.on(3).fetching.keySet().iterator().next();
+        group.on(1).isSlow = true;
+        group.on(3).allowedBytes = Integer.MAX_VALUE;
+
+        for (int ring = 0; ring < 2 * Chain.LINKS_MAX; ring++) {
+            agree(1, 2, 3);
+        }
+        hurry(1);
+
+        assertThat(group.on(3).fetching).doesNotContainKey(stalled);
+        assertAllServe(group.on(1).state);
+    }
+
+    /** Node 3 has the first 100 bytes of a snapshot. Returns the command that has made the state large. */
+    private String beginLongTransfer() {
+        final String large = "x".repeat(900);
+        write(large, 1, 2, 3);
+        group.restart(3);
+        group.on(3).allowedBytes = 100;
+        agree(1, 2, 3);
+        return large;
+    }
+
+    private void release(final int node) {
+        group.on(node).allowedBytes = Integer.MAX_VALUE;
+        group.deliverAll(1, 2, 3);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldAskForASnapshotIfAMissedCommandFails(final Level level) {
+        group.level = level;
         group.on(3).failsToReplay = true;
         missOnThird("a");
         agree(1, 2, 3);
@@ -115,8 +243,10 @@ final class CatchUpTest {
         assertAllServe("[][12]a[123][123]");
     }
 
-    @Test
-    void shouldEndIfAMissedCommandFailsAndTheOthersRelyOnIt() {
+    @ParameterizedTest
+    @EnumSource(Level.class)
+    void shouldEndIfAMissedCommandFailsAndTheOthersRelyOnIt(final Level level) {
+        group.level = level;
         group.on(3).failsToReplay = true;
         missOnThird("a");
         agree(1, 3);
@@ -126,6 +256,7 @@ final class CatchUpTest {
 
     @Test
     void shouldNotSendAChunkThatWasEncodedForAnEarlierRound() {
+        group.level = Level.V0_6;
         group.on(1).isSlow = true;
         group.restart(3);
         agree(1, 2, 3);

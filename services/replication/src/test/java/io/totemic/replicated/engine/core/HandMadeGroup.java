@@ -4,6 +4,9 @@
  */
 package io.totemic.replicated.engine.core;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
+import java.nio.ByteBuffer;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.ClusterId;
@@ -66,6 +69,17 @@ final class HandMadeGroup {
         private Round takenFor;
         private String checkpoint;
         private long change;
+
+        /** The content of each transfer that this member offers. */
+        final Map<Transfer, byte[]> offers = new LinkedHashMap<>();
+
+        /** How many bytes it has of each transfer that it fetches. */
+        final Map<Transfer, Integer> fetching = new LinkedHashMap<>();
+
+        /** So many more bytes reach this member. */
+        int allowedBytes = Integer.MAX_VALUE;
+
+        int fetchedBytes;
 
         private Member(
                 final int node,
@@ -210,6 +224,44 @@ final class HandMadeGroup {
         }
 
         @Override
+        public void transfer(final TransferStep effect) {
+            switch (effect) {
+                case TransferStep.OfferSnapshot(Transfer transfer) ->
+                    offer(transfer, Transfer.SNAPSHOT, state.getBytes(StandardCharsets.UTF_8));
+                case TransferStep.OfferEntries(Transfer transfer, byte[] entries) ->
+                    offer(transfer, Transfer.ENTRIES, entries);
+                case TransferStep.Withdraw(GroupMember receiver) ->
+                    offers.keySet().removeIf(transfer -> transfer.receiver().equals(receiver));
+                case TransferStep.Start(Transfer transfer) -> fetching.put(transfer, 0);
+                case TransferStep.Cancel(Transfer transfer) -> fetching.remove(transfer);
+            }
+        }
+
+        private void offer(final Transfer transfer, final byte kind, final byte[] content) {
+            offers.put(transfer, ByteBuffer.allocate(1 + content.length).put(kind).put(content).array());
+        }
+
+        /** Fetches a chunk, and returns whether there was one. A slow source has only the first byte of a snapshot. */
+        private boolean fetch(final Transfer transfer, final Member source) {
+            final byte[] content = source.offers.get(transfer);
+            if (content == null || !fetching.containsKey(transfer)) {
+                return false;
+            }
+            final int from = fetching.get(transfer);
+            final int ready = source.isSlow && content[0] == Transfer.SNAPSHOT ? 1 : content.length;
+            final int length = Math.min(Math.min(chunkBytes, allowedBytes), ready - from);
+            if (length <= 0) {
+                return false;
+            }
+            allowedBytes -= length;
+            fetchedBytes += length;
+            fetching.compute(transfer, (_, _) -> from + length == content.length ? null : from + length);
+            core.onTransferred(transfer, Arrays.copyOfRange(content, from, from + length), content.length, effects);
+            settle();
+            return true;
+        }
+
+        @Override
         public void dropSnapshot(final StateEffect.DropSnapshot effect) {
             taken = null;
         }
@@ -234,7 +286,8 @@ final class HandMadeGroup {
         @Override
         public void installSnapshot(final StateEffect.InstallSnapshot effect) {
             state = new String(effect.snapshot().takeRest(), StandardCharsets.UTF_8);
-            received.add("snapshot");
+            effect.entries().forEach(this::append);
+            received.add(effect.entries().isEmpty() ? "snapshot" : "snapshot and " + effect.entries().size());
             work.add(() -> core.onInstalled(effects));
         }
 
@@ -304,6 +357,8 @@ final class HandMadeGroup {
 
     /** Without a provider, every node is quorate. */
     boolean hasProvider = true;
+
+    Level level = Level.CURRENT;
 
     HandMadeGroup(final ReplicaSettings settings) {
         this.settings = settings;
@@ -408,7 +463,7 @@ final class HandMadeGroup {
                                 ring,
                                 member.transitionalSet,
                                 verdict,
-                                Level.CURRENT),
+                                level),
                         Arrays.stream(nodes).mapToObj(id -> on(id).self).toList(),
                         joined,
                         left),
@@ -458,6 +513,19 @@ final class HandMadeGroup {
                     isDelivered = true;
                 }
             }
+            isDelivered = isDelivered || fetch(nodes);
         }
+    }
+
+    /** Each of these nodes gets a chunk of each transfer from one of them. Returns whether any did. */
+    boolean fetch(final int... nodes) {
+        boolean isFetched = false;
+        for (final int node : nodes) {
+            for (final Transfer transfer : List.copyOf(on(node).fetching.keySet())) {
+                final int source = transfer.source().node().value();
+                isFetched |= Arrays.stream(nodes).anyMatch(each -> each == source) && on(node).fetch(transfer, on(source));
+            }
+        }
+        return isFetched;
     }
 }

@@ -123,9 +123,7 @@ final class ReplicaTest {
 
         group.ring(1, 2, 3);
         // Too few replicas have the state to continue before the others have received it.
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
         assertThat(group.on(1).core.standing()).isEqualTo(Standing.CATCHING_UP);
         group.deliverAll(1, 2, 3);
 
@@ -158,9 +156,7 @@ final class ReplicaTest {
         group.restart(3);
         group.ring(1, 2, 3);
         // Nodes 1 and 2 continue with the state, while node 3 still lacks it.
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
         group.on(2).execute("b");
         group.deliver(2, 1, 2, 3);
         assertThat(group.on(2).answers).containsExactly("1 done [][12]b");
@@ -307,9 +303,7 @@ final class ReplicaTest {
         group.deliverAll(1, 2, 3);
         group.restart(3);
         group.ring(1, 2, 3);
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
         group.on(2).depart();
         assertThat(group.on(2).hasDeparted).isFalse();
 
@@ -383,9 +377,7 @@ final class ReplicaTest {
         group.deliverAll(1, 2, 3);
         group.restart(3);
         group.ring(1, 2, 3);
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
         assertThat(group.on(2).core.standing()).isEqualTo(Standing.SERVING);
         assertThat(group.on(3).core.standing()).isEqualTo(Standing.CATCHING_UP);
 
@@ -409,11 +401,9 @@ final class ReplicaTest {
         group.on(1).execute("aaaaaaaaaaaa");
         group.deliverAll(1, 2);
         group.ring(1, 2, 3);
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
-        group.deliver(1, 1, 2, 3);
-        group.deliver(1, 1, 2, 3);
+        chooseState();
+        group.fetch(1, 2, 3);
+        group.fetch(1, 2, 3);
 
         group.ring(2, 3);
         group.deliverAll(2, 3);
@@ -424,17 +414,14 @@ final class ReplicaTest {
     }
 
     @Test
-    void shouldNotTakeAChunkOfATransferThatWasGivenUp() {
+    void shouldBeginATransferAgainOfWhichNothingHasArrived() {
         begin();
         group.on(1).execute("aaaaaaaa");
         group.deliverAll(1, 2, 3);
         group.restart(3);
         group.ring(1, 2, 3);
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
 
-        // The first chunk is delivered after the ring has changed.
         group.ring(1, 2, 3);
         group.deliverAll(1, 2, 3);
 
@@ -529,9 +516,7 @@ final class ReplicaTest {
         group.deliverAll(1, 2, 3);
         group.restart(3);
         group.ring(1, 2, 3);
-        while (!(group.on(1).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-            oneRound();
-        }
+        chooseState();
         for (int i = 0; i < 20; i++) {
             group.on(2).execute("b");
             group.deliver(2, 1, 2, 3);
@@ -582,11 +567,12 @@ final class ReplicaTest {
         group.deliverAll(1, 2, 3);
     }
 
-    private void oneRound() {
+    /** The round is opened, and all report. Nothing has been fetched yet. */
+    private void chooseState() {
+        group.deliver(1, 1, 2, 3);
         for (int node = 1; node <= HandMadeGroup.NODES; node++) {
-            if (!group.on(node).sent.isEmpty() && !(group.on(node).sent.peekFirst() instanceof ReplicaMessage.Chunk)) {
-                group.deliver(node, 1, 2, 3);
-            }
+            group.deliver(node, 1, 2, 3);
         }
+        assertThat(group.on(1).offers).isNotEmpty();
     }
 }

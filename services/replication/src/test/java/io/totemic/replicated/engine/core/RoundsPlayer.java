@@ -39,8 +39,12 @@ final class RoundsPlayer {
             "last report",
             "stale report",
             "begin",
-            "last chunk",
-            "wrong tail",
+            "snapshot",
+"snapshot at the end",
+"wrong tail",
+"transfer lost",
+"own fetch",
+"other fetch",
             "command",
             "own command",
             "own command at the end",
@@ -154,10 +158,20 @@ final class RoundsPlayer {
                 report(3, core.version(), true, false);
             }
             case "begin" -> deliver(1, new ReplicaMessage.Begin(round));
-            case "last chunk", "wrong tail" ->
-                deliver(
-                        core.phase() == Phase.SHARING ? SELF : 1,
-                        new ReplicaMessage.Chunk(round, input.equals("wrong tail"), 0, 1, new byte[1]));
+            case "snapshot" -> receive(Transfer.SNAPSHOT);
+            case "snapshot at the end" -> {
+                endRing();
+                seen.clear();
+                receive(Transfer.SNAPSHOT);
+            }
+            case "wrong tail" -> receive(Transfer.ENTRIES);
+            case "transfer lost" -> core.onTransferLost(new Transfer(round, member(1), member(SELF)), effects);
+            case "own fetch" -> {
+                receive(Transfer.SNAPSHOT);
+                seen.clear();
+                deliver(SELF, new ReplicaMessage.Fetched(round, ReplicaMessage.Fetched.ALL));
+            }
+            case "other fetch" -> deliver(3, new ReplicaMessage.Fetched(round, ReplicaMessage.Fetched.ALL));
             case "command" -> deliver(1, command(2));
             case "own command" -> deliver(SELF, command(2));
             case "own command at the end" -> {
@@ -179,6 +193,11 @@ final class RoundsPlayer {
             case "the time limit" -> letTicksPass(Deadlines.TICKS_PER_LIMIT);
             default -> throw new IllegalArgumentException("there is no input " + input);
         }
+        settle();
+    }
+
+    private void receive(final byte kind) {
+        core.onTransferred(new Transfer(round, member(1), member(SELF)), new byte[] {kind, 0}, 2, effects);
         settle();
     }
 
@@ -301,7 +320,7 @@ final class RoundsPlayer {
             due.add(() -> core.onLifeStored(life.life(), effects));
         } else if (effect instanceof StateEffect.Forget
                 || effect instanceof StateEffect.KeepCheckpoint
-                || effect instanceof StateEffect.TakeSnapshot
+                || effect instanceof TransferStep
                 || effect instanceof ReplicaEffect.BeginLife
                 || effect instanceof ReplicaEffect.Depart) {
             seen.add(effect.getClass().getSimpleName());

@@ -32,7 +32,7 @@ public final class ReplicaTarget implements FuzzTarget {
 
     @Override
     public boolean decode(final byte[] input) {
-        SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, true);
+        OrderedChunks transfer = new OrderedChunks(ROUND, SOURCE, true);
         final ByteBuffer rest = ByteBuffer.wrap(input).order(ByteOrder.LITTLE_ENDIAN);
         boolean isTaken = false;
         long deliveredBytes = 0;
@@ -58,7 +58,7 @@ public final class ReplicaTarget implements FuzzTarget {
                                     .ifPresent(last -> Expect.that(
                                             last.end().equals(tail.end()),
                                             "skipping entries does not change their end")));
-                    transfer = new SnapshotTransfer(ROUND, SOURCE, true);
+                    transfer = new OrderedChunks(ROUND, SOURCE, true);
                     deliveredBytes = 0;
                 }
             }
@@ -102,6 +102,8 @@ public final class ReplicaTarget implements FuzzTarget {
                         new ReplicaMessage.Outrun(ROUND, 1000),
                         new ReplicaMessage.Erased(ROUND, true),
                         new ReplicaMessage.CaughtUp(ROUND),
+new ReplicaMessage.Resuming(ROUND, List.of(version)),
+new ReplicaMessage.Fetched(ROUND, 500),
                         new ReplicaMessage.Troubles(true, false)),
                 row(
                         new ReplicaMessage.Depart(),

@@ -12,12 +12,12 @@ import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
 
 /** Transfers of a state. The cases with inconsistent chunks were found by fuzzing. */
-class SnapshotTransferTest {
+class OrderedChunksTest {
 
     private static final GroupMember SOURCE = new GroupMember(NodeId.of(2), 1);
     private static final Round ROUND = new Round(8, SOURCE, 3);
 
-    private final SnapshotTransfer transfer = new SnapshotTransfer(ROUND, SOURCE, true);
+    private final OrderedChunks transfer = new OrderedChunks(ROUND, SOURCE, true);
 
     @Test
     void shouldPutAStateTogether() {

@@ -4,12 +4,15 @@
  */
 package io.totemic.replicated.engine.core;
 
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.Level;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayDeque;
 
 /** The chunks of one round, which all members receive in the same order. Only those that lack the state keep them. */
-final class SnapshotTransfer {
+@MixedWith(Level.V0_6)
+final class OrderedChunks {
 
     private static final int UNKNOWN = -1;
 
@@ -23,7 +26,7 @@ final class SnapshotTransfer {
     private int totalBytes = UNKNOWN;
     private boolean isTail;
 
-    SnapshotTransfer(final Round round, final GroupMember source, final boolean isNeeded) {
+    OrderedChunks(final Round round, final GroupMember source, final boolean isNeeded) {
         this.round = round;
         this.source = source;
         this.isNeeded = isNeeded;
