@@ -180,7 +180,7 @@ final class Connectivity {
                 // Its next call is that of a new run.
                 exclusions.absenceOf(node).left();
             } else if (isHeard || before.contains(node)) {
-                final long holdNs = exclusions.absenceOf(node).excluded(isHeard, consensusNs, nowNs);
+                final long holdNs = exclusions.onLost(node, isHeard, consensusNs, nowNs);
                 if (holdNs > 0) {
                     waiting.put(node, holdNs);
                 }

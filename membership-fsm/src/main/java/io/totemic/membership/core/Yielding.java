@@ -6,7 +6,10 @@ package io.totemic.membership.core;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingChoice;
 import io.totemic.protocol.message.Hearing;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -42,7 +45,15 @@ final class Yielding {
     Hearing.Offer offer(final NodeSet welcome, final Map<NodeId, Hearing.Offer> offers, final int configured) {
         final Map<NodeId, NodeSet> welcomes = new TreeMap<>(Map.of(self, welcome));
         offers.forEach((node, offer) -> welcomes.put(node, offer.welcome()));
-        final NodeSet next = RingChoice.of(self, welcomes, configured / 2 + 1);
+        final NodeSet willing = NodeSet.copyOf(welcomes.keySet());
+        final List<RingChoice.Fault> faults = new ArrayList<>();
+        welcomes.forEach((node, ofNode) ->
+                willing.minus(ofNode).forEach(other -> faults.add(new RingChoice.Fault(node, other, true))));
+        final NodeSet next = RingChoice.of(
+                willing.asList(),
+                NodeSet.EMPTY,
+                faults,
+                nodes -> nodes.contains(self) && 2 * nodes.size() > configured);
         reports = next.equals(choice) ? reports + 1 : 0;
         choice = next;
         return new Hearing.Offer(welcome, announced().minus(self));

@@ -6,23 +6,17 @@ package io.totemic.membership.health.core;
 
 /**
  * How often this node and another one could not remain in one ring. The other node is quarantined while it cannot join
- * because a link is missing, and has to wait for a time if it was lost too often. The wait begins at {@code consensus}
- * and doubles with each further loss.
+ * because a link is missing. If it was lost too often, it has to wait too; see {@link BackOff}.
  */
 public final class Absence {
 
-    /**
-     * Number of losses after which a node can still return at once, so that clusters recover quickly from crashes and
-     * partitions.
-     */
+    /** Number of losses after which a node can still return at once, as it must after crashes and partitions. */
     public static final int FREE_STRIKES = 5;
 
-    /** Maximum waiting time in ns. */
+    /** A node that was lost too often waits for at most this time, in ns. */
     public static final long HOLD_MAX_NS = 60_000_000_000L;
 
-    /**
-     * The losses of a node are forgotten after it has been a member for this time plus twice its last waiting time.
-     */
+    /** The losses of a node are forgotten after it has been a member for this time plus twice its last waiting time. */
     private static final long FORGIVEN_NS = 10_000_000_000L;
 
     private static final long NEVER = Long.MIN_VALUE;
@@ -30,38 +24,25 @@ public final class Absence {
     private boolean isQuarantined;
     private int strikes;
     private long memberNs = NEVER;
-    private long strikeNs = NEVER;
     private long holdNs;
-    private boolean isReadmitted;
 
     Absence() {}
 
-    /**
-     * The node was a candidate but did not become a member.
-     *
-     * @param isHeard whether it was heard but could not join
-     * @return how long it has to wait, in ns; 0 if it can join again at once
-     */
-    public long excluded(final boolean isHeard, final long consensusNs, final long nowNs) {
+    /** The node was a candidate but did not become a member. Returns whether that has happened too often. */
+    boolean strike(final long nowNs) {
         if (memberNs != NEVER && nowNs - memberNs > FORGIVEN_NS + 2 * holdNs) {
             strikes = 0;
         }
         memberNs = NEVER;
-        strikes++;
-        strikeNs = nowNs;
-        isReadmitted = false;
-        holdNs = 0;
-        if (strikes > FREE_STRIKES) {
-            holdNs = consensusNs;
-            for (int i = FREE_STRIKES + 1; i < strikes && holdNs < HOLD_MAX_NS; i++) {
-                holdNs *= 2;
-            }
-            holdNs = Math.min(holdNs, HOLD_MAX_NS);
-        }
+        return ++strikes > FREE_STRIKES;
+    }
+
+    /** The node has to wait for this time. {@code isHeard} says whether it was heard but could not join. */
+    void excluded(final boolean isHeard, final long newHoldNs) {
+        holdNs = newHoldNs;
         // After the waiting time the rings merge only if both sides want it, because the other side may still be
         // waiting.
         isQuarantined |= isHeard || holdNs > 0;
-        return holdNs;
     }
 
     /** The node is a member of the ring that was installed. */
@@ -78,16 +59,6 @@ public final class Absence {
     /** Whether the node cannot join the ring, as far as known. */
     public boolean isQuarantined() {
         return isQuarantined;
-    }
-
-    /** Whether the node must still wait because it was lost too often. */
-    boolean isWaiting(final long nowNs) {
-        return !isReadmitted && strikeNs != NEVER && nowNs - strikeNs < holdNs;
-    }
-
-    /** Ends the waiting time. */
-    void readmit() {
-        isReadmitted = true;
     }
 
     /** How often the node was lost since it was last forgiven. */

@@ -7,18 +7,19 @@ package io.totemic.membership.health.core;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.RingChoice;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import io.totemic.protocol.message.Trial;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decides from the reports of a {@link Survey} which members are sick: those at which most faulty paths end, and those
- * that are far from the rest. A path has two ends, and reports arrive one by one, so a suspicion must last.
+ * Decides from the reports of a {@link Survey} which members are sick: those that a ring with only good paths would
+ * leave out, and those that are far from the rest. A path has two ends, and reports arrive one by one, so a suspicion
+ * must last.
  */
 final class Blame {
     /** For how many rounds a member must be suspected before it is named. */
@@ -48,7 +49,7 @@ final class Blame {
      * @param distantMs the round trip up to which no member counts as distant
      */
     void onRound(final SortedMap<NodeId, Trial> reports, final long distantMs) {
-        final SortedMap<NodeId, Suspicion> suspects = endsOfFaultyPaths(reports);
+        final SortedMap<NodeId, Suspicion> suspects = outsideChoice(reports);
         distant(reports, distantMs).forEach(node -> suspects.putIfAbsent(node, new Suspicion(Symptom.DISTANT, ROUNDS)));
         suspectedRounds.keySet().retainAll(suspects.keySet());
         named.keySet().retainAll(suspects.keySet());
@@ -63,32 +64,26 @@ final class Blame {
         });
     }
 
-    /** Takes the members with the most faulty paths, then does the same for the paths that these do not explain. */
-    private SortedMap<NodeId, Suspicion> endsOfFaultyPaths(final SortedMap<NodeId, Trial> reports) {
-        final TreeMap<NodeId, TreeMap<NodeId, Symptom>> paths = new TreeMap<>();
-        reports.forEach((witness, report) -> {
-            for (final Trial.Note note : report.notes()) {
-                if (note.fault().isPresent()
-                        && members.contains(note.node())
-                        && !note.node().equals(witness)) {
-                    final Symptom fault = note.fault().get();
-                    paths.computeIfAbsent(witness, any -> new TreeMap<>()).putIfAbsent(note.node(), fault);
-                    paths.computeIfAbsent(note.node(), any -> new TreeMap<>()).putIfAbsent(witness, fault);
-                }
-            }
-        });
+    /** Those that {@link RingChoice} would leave out. If only their ids decide between two, both are suspected. */
+    private SortedMap<NodeId, Suspicion> outsideChoice(final SortedMap<NodeId, Trial> reports) {
+        final List<RingChoice.Fault> faults = new ArrayList<>();
+        final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
+        reports.forEach((witness, report) -> report.notes().stream()
+                .filter(note -> members.contains(note.node()))
+                .forEach(note -> note.fault().ifPresent(symptom -> {
+                    faults.add(new RingChoice.Fault(witness, note.node(), true));
+                    ends.putIfAbsent(witness, symptom);
+                    ends.putIfAbsent(note.node(), symptom);
+                })));
         final TreeMap<NodeId, Suspicion> suspects = new TreeMap<>();
-        while (!paths.isEmpty()) {
-            final int most = paths.values().stream().mapToInt(Map::size).max().orElseThrow();
-            paths.forEach((node, ofNode) -> {
-                if (ofNode.size() == most) {
-                    final int rounds = most == 1 ? ROUNDS_FOR_ONE_PATH : ROUNDS;
-                    suspects.put(node, new Suspicion(ofNode.firstEntry().getValue(), rounds));
-                }
-            });
-            paths.keySet().removeAll(suspects.keySet());
-            paths.values().forEach(ofNode -> ofNode.keySet().removeAll(suspects.keySet()));
-            paths.values().removeIf(Map::isEmpty);
+        if (!faults.isEmpty()) {
+            final NodeSet lower = RingChoice.of(members.asList(), members, faults, _ -> true);
+            final NodeSet higher = RingChoice.of(members.asList().reversed(), members, faults, _ -> true);
+            members.minus(lower.and(higher))
+                    .forEach(node -> suspects.put(
+                            node,
+                            new Suspicion(
+                                    ends.get(node), lower.plus(higher).contains(node) ? ROUNDS_FOR_ONE_PATH : ROUNDS)));
         }
         return suspects;
     }

@@ -6,6 +6,7 @@ package io.totemic.membership.health.core;
 
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.RingChoice;
 import io.totemic.protocol.Symptom;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * What this node and its witnesses find at one moment, and who is to blame by that.
@@ -61,29 +63,8 @@ record Evidence(
      * way.
      */
     SortedMap<NodeId, Symptom> suspected() {
-        SortedMap<NodeId, Symptom> found = strangersWithBrokenPaths();
-        if (found.isEmpty()) {
-            found = endOfAllBrokenPaths();
-        }
+        final SortedMap<NodeId, Symptom> found = outsideChoice();
         return found.isEmpty() ? causeOfMissingData() : found;
-    }
-
-    /**
-     * The same for a node that has just missed data itself. A witness that has banned the sender was only the first to
-     * notice the loss, and must not be taken for one end of a broken path.
-     */
-    SortedMap<NodeId, Symptom> suspectedAfterLoss() {
-        final NodeSet candidates = witnesses().and(ring.candidates());
-        final NodeSet banned = NodeSet.copyOf(candidates.asList().stream()
-                .filter(node -> candidates.asList().stream()
-                        .anyMatch(witness -> reports.get(witness).get(node) == Symptom.DATA_LOST))
-                .toList());
-        if (banned.size() != 1 || !canSpare(banned)) {
-            return suspected();
-        }
-        final TreeMap<NodeId, Symptom> found = new TreeMap<>();
-        banned.forEach(node -> found.put(node, Symptom.DATA_LOST));
-        return found;
     }
 
     /** The suspects, or else the nodes that miss a message, unless most nodes do. May include this node. */
@@ -96,56 +77,44 @@ record Evidence(
     }
 
     /**
-     * If the members are a majority and all reach each other, the candidates from outside that miss a member, or that a
-     * member misses. Otherwise a node that returns with a missing link could displace a member that is serving.
+     * The candidates that {@link RingChoice} leaves out. A path that no witness reports counts as good, so a node that
+     * finds itself in the best set knows all of it, and knows that there is no better one.
      */
-    private SortedMap<NodeId, Symptom> strangersWithBrokenPaths() {
-        final NodeSet members = ring.members().and(ring.candidates()).and(witnesses());
-        final TreeMap<NodeId, Symptom> strangers = new TreeMap<>();
-        if (!ring.isMajority(members)
-                || members.asList().stream()
-                        .anyMatch(each -> !accusersOf(each).and(members).isEmpty())) {
-            return strangers;
-        }
-        for (final NodeId stranger : witnesses().and(ring.candidates()).minus(ring.members())) {
-            for (final NodeId member : members) {
-                final Symptom symptom = reports.get(member)
-                        .getOrDefault(stranger, reports.get(stranger).get(member));
-                if (symptom != null && !isLossOfOneNode(member, stranger)) {
-                    strangers.putIfAbsent(stranger, symptom);
-                }
-            }
-        }
-        return strangers;
-    }
-
-    /**
-     * If some pairs of candidates do not reach each other, the one node without which all do. Of two, the one that is
-     * banned, or that does not receive, because a full port may drop the frames of one sender. Otherwise the higher.
-     */
-    private SortedMap<NodeId, Symptom> endOfAllBrokenPaths() {
+    private SortedMap<NodeId, Symptom> outsideChoice() {
+        final List<RingChoice.Fault> faults = new ArrayList<>();
         final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
-        boolean isFirst = true;
-        for (final NodeId one : witnesses().and(ring.candidates())) {
-            for (final NodeId other : accusersOf(one).and(ring.candidates())) {
-                if (isLossOfOneNode(one, other)) {
-                    continue;
+        for (final NodeId witness : witnesses().and(ring.candidates())) {
+            reports.get(witness).forEach((node, symptom) -> {
+                if (ring.candidates().contains(node) && !node.equals(witness) && !isLossOfOneNode(node, witness)) {
+                    faults.add(new RingChoice.Fault(witness, node, !isTolerable(symptom)));
+                    ends.put(node, symptom);
+                    ends.putIfAbsent(witness, symptom);
                 }
-                if (isFirst) {
-                    ends.put(one, reports.get(other).get(one));
-                    ends.put(other, reports.get(other).get(one));
-                    isFirst = false;
-                }
-                ends.keySet().retainAll(List.of(one, other));
-            }
+            });
         }
-        // An end of a broken path cannot tell whether it is itself to blame, so a third node decides.
-        if (ends.isEmpty() || ends.containsKey(self)) {
+        final NodeSet bystanders = ring.candidates().minus(NodeSet.copyOf(ends.keySet()));
+        // An end of a broken path cannot tell whether it is itself to blame, so a third node decides if there is one.
+        if (ends.isEmpty() || (ends.containsKey(self) && !bystanders.isEmpty())) {
             return new TreeMap<>();
         }
-        final NodeId culprit = isWorseEnd.test(ends.firstKey(), ends.lastKey()) ? ends.firstKey() : ends.lastKey();
-        ends.keySet().removeIf(node -> !node.equals(culprit) || !canSpare(NodeSet.of(node)));
+        final NodeSet worse = bystanders.isEmpty() ? NodeSet.EMPTY : worseEndsOf(faults);
+        final NodeSet choice = RingChoice.of(
+                Stream.concat(ring.candidates().minus(worse).asList().stream(), worse.asList().stream())
+                        .toList(),
+                ring.isMajority(ring.members()) ? ring.members() : NodeSet.EMPTY,
+                faults,
+                ring::isMajority);
+        final boolean isKnown = choice.contains(self) && ring.isMajority(choice.and(witnesses()));
+        ends.keySet().removeIf(node -> !isKnown || choice.contains(node));
         return ends;
+    }
+
+    private NodeSet worseEndsOf(final List<RingChoice.Fault> faults) {
+        return NodeSet.copyOf(faults.stream()
+                .filter(fault -> reports.containsKey(fault.other()))
+                .flatMap(fault -> Stream.of(fault.one(), fault.other())
+                        .filter(end -> isWorseEnd.test(end, end.equals(fault.one()) ? fault.other() : fault.one())))
+                .toList());
     }
 
     /**
@@ -154,6 +123,7 @@ record Evidence(
      */
     private boolean isLossOfOneNode(final NodeId accused, final NodeId accuser) {
         return reports.get(accuser).get(accused) == Symptom.LOSSY
+                && reports.containsKey(accused)
                 && !reports.get(accused).containsKey(accuser);
     }
 
@@ -187,8 +157,10 @@ record Evidence(
     SortedMap<NodeId, Symptom> unreadyStrangers() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>();
         for (final NodeId stranger : ring.unready()) {
-            // A minority gives up only a node that is evidently up, and so has chosen not to join.
-            if (ring.isMajority(ring.members()) || reports.containsKey(stranger)) {
+            // A minority waits for a node that is only slow, but not for one that will not join or cannot.
+            if (ring.isMajority(ring.members())
+                    || reports.containsKey(stranger)
+                    || own().get(stranger) == Symptom.SILENT) {
                 found.put(stranger, Symptom.DOES_NOT_JOIN);
             }
         }

@@ -12,6 +12,8 @@ import io.totemic.protocol.RareBranch;
 import io.totemic.protocol.SickNode;
 import io.totemic.protocol.Symptom;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,7 +24,7 @@ import java.util.TreeMap;
  * <pre>
  * finding            found by     a member is excluded            an absent node returns        or at once if needed
  * missing link       membership   by the consensus timeout        when all hear each other      no
- * lost too often     membership   by the consensus timeout        after a wait, see Absence     yes
+ * lost too often     membership   by the consensus timeout        after a wait, see BackOff     yes
  * silent             pulses       at once                         when it answers               no
  * stalls             pulses       at once                         after a ban                   yes
  * silent             beacons      when the ring is STALLED        at once                       -
@@ -58,10 +60,17 @@ public final class Exclusions {
     /** The same for a node that stalls. Each of its pauses stops the ring, so it is not borne for long. */
     private static final long STALLS_NEEDED_NS = 10_000_000_000L;
 
+    /** A failed return of a sick node costs several deadlines. With a shorter ban, the ring would hardly serve. */
+    private static final int BAN_DEADLINES = 10;
+
+    private static final long BAN_NS_MIN = 10_000_000_000L;
+
+    /** The causes of a ban that beacons cannot see. A node that was lost too often waits as {@code SILENT}. */
+    private static final Set<Symptom> UNSEEN = Set.of(Symptom.DATA_LOST, Symptom.ENDS_RINGS);
+
     private final NodeId self;
     private final TreeMap<NodeId, Absence> absences = new TreeMap<>();
-    private final Bans bans = new Bans();
-    private final Bans stallBans = new Bans();
+    private final BackOff backOff = new BackOff();
     private boolean excludesSick = true;
     private HealthTimers timers;
     private RingOutline ring;
@@ -98,12 +107,33 @@ public final class Exclusions {
         return absences.computeIfAbsent(node, same -> new Absence());
     }
 
+    /**
+     * This node was a candidate but did not become a member.
+     *
+     * @param isHeard whether it was heard but could not join
+     * @return how long it has to wait for that, in ns; 0 if it can join again at once, or is banned anyway
+     */
+    public long onLost(final NodeId node, final boolean isHeard, final long consensusNs, final long nowNs) {
+        final boolean isBanned = backOff.causeOf(node, nowNs)
+                .filter(cause -> cause != Symptom.SILENT)
+                .isPresent();
+        final long holdNs = absenceOf(node).strike(nowNs) && !isBanned
+                ? backOff.begin(new SickNode(node, Symptom.SILENT), consensusNs, Absence.HOLD_MAX_NS, nowNs)
+                : 0;
+        absenceOf(node).excluded(isHeard, holdNs);
+        return holdNs;
+    }
+
+    private long ban(final SickNode culprit, final long nowNs) {
+        return backOff.begin(
+                culprit, Math.max(BAN_NS_MIN, BAN_DEADLINES * timers.deadlineNs()), BackOff.LONGEST_NS, nowNs);
+    }
+
     /** The membership protocol has made a step. The ring has been standing still for {@code stalledNs}. */
     void onRing(final RingOutline next, final long stalledNs, final long nowNs) {
         if (ring != null && !next.members().equals(ring.members())) {
             final NodeSet joined = next.members().minus(ring.members());
-            bans.lift(joined::contains, nowNs);
-            stallBans.lift(joined::contains, nowNs);
+            backOff.lift((node, _) -> joined.contains(node), nowNs);
             // With other nodes back, the ring may do without those that it needed.
             needed = joined.isSubsetOf(needed) ? needed : NodeSet.EMPTY;
             dropped = (stalledNs >= timers.deadlineNs() ? dropped.plus(ring.members()) : dropped).minus(next.members());
@@ -127,21 +157,23 @@ public final class Exclusions {
             return Deadlines.NONE;
         }
         // A process that has ended takes its habits with it.
-        stallBans.lift(node -> !pulses.watched().contains(node), nowNs);
+        backOff.lift(
+                (node, cause) -> cause == Symptom.STALLS && !pulses.watched().contains(node), nowNs);
         if (!excludesStalling(nowNs)) {
             stalling = NodeSet.EMPTY;
             return stallsNeededUntilNs;
         }
-        final NodeSet banned = NodeSet.copyOf(stallBans.inForce(nowNs).keySet());
+        final NodeSet banned =
+                NodeSet.copyOf(backOff.inForce(Set.of(Symptom.STALLS), nowNs).keySet());
         for (final NodeId node : pulses.stalling().minus(banned).minus(ring.members())) {
             RareBranch.STALLING_NODE_BANNED.reach();
             final SickNode culprit = new SickNode(node, Symptom.STALLS);
             out.add(new HealthEffect.Banned(
                     culprit,
-                    stalling.contains(node) ? stallBans.renew(node, nowNs) : stallBans.ban(culprit, timers, nowNs)));
+                    stalling.contains(node) ? backOff.renew(culprit, BAN_NS_MIN, nowNs) : ban(culprit, nowNs)));
         }
-        stalling = NodeSet.copyOf(stallBans.inForce(nowNs).keySet());
-        return stallBans.nextEndNs(nowNs);
+        stalling = NodeSet.copyOf(backOff.inForce(Set.of(Symptom.STALLS), nowNs).keySet());
+        return backOff.nextEndNs(nowNs);
     }
 
     /** Those of the nodes that the beacons show to be sick which are to be excluded from a ring that fares so. */
@@ -172,8 +204,8 @@ public final class Exclusions {
     /** A member is being excluded. It is banned if its beacons show no fault, since they would let it return. */
     void onExcluded(final SickNode culprit, final boolean isUnseen, final long nowNs, final Effects<HealthEffect> out) {
         dropped = dropped.plus(culprit.node());
-        if (isUnseen && (culprit.symptom() == Symptom.DATA_LOST || culprit.symptom() == Symptom.ENDS_RINGS)) {
-            out.add(new HealthEffect.Banned(culprit, bans.ban(culprit, timers, nowNs)));
+        if (isUnseen && UNSEEN.contains(culprit.symptom())) {
+            out.add(new HealthEffect.Banned(culprit, ban(culprit, nowNs)));
         }
     }
 
@@ -204,7 +236,7 @@ public final class Exclusions {
 
     /** The ring stands still for this long, which does not count towards a ban. */
     void onStandstill(final long lengthNs, final long nowNs) {
-        bans.prolong(lengthNs, nowNs);
+        backOff.prolong(UNSEEN, lengthNs, nowNs);
     }
 
     /** A node without fault is outside the ring, so the ring does not depend on sick nodes. */
@@ -219,21 +251,18 @@ public final class Exclusions {
      */
     public List<NodeId> readmit(final long nowNs) {
         RareBranch.BANNED_NODES_READMITTED.reachIf(!stalling.isEmpty());
-        stallBans.lift(node -> true, nowNs);
         stalling = NodeSet.EMPTY;
         stallsNeededUntilNs = nowNs + STALLS_NEEDED_NS;
         // A member that is just being excluded is not meant: the caller has not yet tried to do without it.
         final NodeSet members = ring == null ? NodeSet.EMPTY : ring.members();
-        bans.lift(node -> !members.contains(node), nowNs);
         final NodeSet absent = unfit().minus(members);
         if (!absent.isEmpty()) {
             needed = needed.plus(absent);
             neededUntilNs = nowNs + NEEDED_NS;
         }
-        final List<NodeId> waiting = absences.keySet().stream()
-                .filter(node -> absences.get(node).isWaiting(nowNs))
-                .toList();
-        waiting.forEach(node -> absences.get(node).readmit());
+        final List<NodeId> waiting =
+                List.copyOf(backOff.inForce(Set.of(Symptom.SILENT), nowNs).keySet());
+        backOff.lift((node, cause) -> !members.contains(node) || !UNSEEN.contains(cause), nowNs);
         return waiting;
     }
 
@@ -248,7 +277,7 @@ public final class Exclusions {
 
     /** Whether this node stays out even if all nodes hear each other. */
     public boolean isBarred(final NodeId node, final long nowNs) {
-        return absenceOf(node).isWaiting(nowNs)
+        return backOff.causeOf(node, nowNs).equals(Optional.of(Symptom.SILENT))
                 || pulses.unready().contains(node)
                 || stalling.contains(node)
                 || unfit.containsKey(node);
@@ -271,6 +300,6 @@ public final class Exclusions {
 
     /** The nodes that are banned for a fault that beacons cannot see. */
     SortedMap<NodeId, Symptom> banned(final long nowNs) {
-        return bans.inForce(nowNs);
+        return backOff.inForce(UNSEEN, nowNs);
     }
 }

@@ -352,9 +352,7 @@ public final class HealthCheck {
     /** Whom to blame if no majority blames anybody. The longer the ring has stood still, the less proof is needed. */
     private SortedMap<NodeId, Symptom> bestGuess(
             final Evidence evidence, final Exclusions.Harm harm, final long nowNs) {
-        final SortedMap<NodeId, Symptom> suspects =
-                own.hasMissedDataOnLastRing(timers, nowNs) ? evidence.suspectedAfterLoss() : evidence.suspected();
-        SortedMap<NodeId, Symptom> guess = exclusions.toExclude(suspects, harm, nowNs);
+        SortedMap<NodeId, Symptom> guess = exclusions.toExclude(evidence.suspected(), harm, nowNs);
         if (guess.isEmpty() && stalledNs(nowNs) >= timers.deadlineNs()) {
             guess = exclusions.toExclude(evidence.unreadyStrangers(), harm, nowNs);
         }

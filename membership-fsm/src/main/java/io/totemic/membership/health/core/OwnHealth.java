@@ -41,11 +41,6 @@ final class OwnHealth {
         return nowNs - lastMissedNs < timers.deadlineNs();
     }
 
-    /** The same for two deadlines: one in which the ring stood still, and one in which its members gather again. */
-    boolean hasMissedDataOnLastRing(final HealthTimers timers, final long nowNs) {
-        return nowNs - lastMissedNs < 2 * timers.deadlineNs();
-    }
-
     int aru() {
         return aru;
     }

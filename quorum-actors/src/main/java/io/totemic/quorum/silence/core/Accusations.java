@@ -7,6 +7,7 @@ package io.totemic.quorum.silence.core;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.PrimaryRule;
+import io.totemic.protocol.RingChoice;
 import io.totemic.protocol.message.Pulse;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ final class Accusations {
     private final Pulse.Suspects byAnybody;
 
     /** The pairs of members that find each other late. */
-    private final List<NodeSet> lateLinks;
+    private final List<RingChoice.Fault> lateLinks;
 
     private Verdict last;
 
@@ -80,10 +81,11 @@ final class Accusations {
         if (!silent.isEmpty()) {
             return Optional.of(new SilenceEffect.Exclude(silent, SilenceEffect.Cause.SILENT));
         }
-        final NodeSet end = endOfAllBrokenLinks();
-        if (brokenLinks(Pulse.Suspects::silent).stream().anyMatch(link -> isToBlame(end, link))
-                && canSpare(end, rule)) {
-            return Optional.of(new SilenceEffect.Exclude(end, SilenceEffect.Cause.BROKEN_LINK));
+        final NodeSet ends = outsideChoice();
+        final List<RingChoice.Fault> dead = brokenLinks(Pulse.Suspects::silent);
+        if (canSpare(ends, rule)
+                && ends.asList().stream().allMatch(end -> dead.stream().anyMatch(link -> isToBlame(end, link)))) {
+            return Optional.of(new SilenceEffect.Exclude(ends, SilenceEffect.Cause.BROKEN_LINK));
         }
         // If several stall, or one is out already, the cause is probably common to all.
         final NodeSet stalling = byMajority(Pulse.Suspects::stalling, rule);
@@ -94,10 +96,14 @@ final class Accusations {
 
     /** The nodes that are about to be excluded: the next ring would have to wait for any promise to them. */
     NodeSet aboutToBeExcluded(final boolean isWatching) {
-        final NodeSet end = isWatching ? endOfAllBrokenLinks() : NodeSet.EMPTY;
-        return end.isEmpty()
-                ? lateLinks.stream().reduce(own.late(), NodeSet::plus)
-                : own.late().plus(end);
+        final NodeSet ends = isWatching ? outsideChoice() : NodeSet.EMPTY;
+        return ends.isEmpty()
+                ? lateLinks.stream()
+                        .reduce(
+                                own.late(),
+                                (nodes, link) -> nodes.plus(link.one()).plus(link.other()),
+                                NodeSet::plus)
+                : own.late().plus(ends);
     }
 
     private NodeSet union(final Function<Pulse.Suspects, NodeSet> list) {
@@ -105,9 +111,10 @@ final class Accusations {
     }
 
     /** A node that loses most of its frames can look like one broken link, and the other end must not pay for that. */
-    private boolean isToBlame(final NodeSet end, final NodeSet link) {
-        final NodeSet doubtful = unsteady.plus(missedByBystandersOf(link));
-        return end.isSubsetOf(link) && link.minus(end).and(doubtful).isEmpty();
+    private boolean isToBlame(final NodeId end, final RingChoice.Fault link) {
+        return link.one().equals(end)
+                && !unsteady.plus(missedByBystandersOf(NodeSet.of(end, link.other())))
+                        .contains(link.other());
     }
 
     /** The nodes that members outside this link find late. A member that misses this node too is not believed. */
@@ -133,15 +140,20 @@ final class Accusations {
                 .plus(self)));
     }
 
-    /** The one node without which no link is broken, or none. All members choose the higher of two. */
-    private NodeSet endOfAllBrokenLinks() {
-        final NodeSet ends = lateLinks.stream().reduce(NodeSet::and).orElse(NodeSet.EMPTY);
-        return ends.isEmpty() ? ends : NodeSet.of(ends.get(ends.size() - 1));
+    /** The members that {@link RingChoice} leaves out. Only a node that misses no other one knows enough to say. */
+    private NodeSet outsideChoice() {
+        final NodeSet choice = lateLinks.isEmpty() || !own.late().and(members).isEmpty()
+                ? NodeSet.EMPTY
+                : RingChoice.of(members.asList(), members, lateLinks, nodes -> 2 * nodes.size() > members.size());
+        return choice.isEmpty() ? choice : members.minus(choice);
     }
 
-    /** Pairs of members that miss each other. A link that works one way brings neither of them an answer. */
-    private List<NodeSet> brokenLinks(final Function<Pulse.Suspects, NodeSet> list) {
-        final List<NodeSet> links = new ArrayList<>();
+    /**
+     * Pairs of members that miss each other, in both orders. A link that works one way brings neither of them an
+     * answer.
+     */
+    private List<RingChoice.Fault> brokenLinks(final Function<Pulse.Suspects, NodeSet> list) {
+        final List<RingChoice.Fault> links = new ArrayList<>();
 
         if (list.apply(byAnybody).and(reporters).isEmpty()) {
             return links;
@@ -152,7 +164,7 @@ final class Accusations {
                 // A member that misses this node too has more wrong with it than one link.
                 if (list.apply(ofOther).contains(one)
                         && !suspects.late().plus(ofOther.late()).contains(self)) {
-                    links.add(NodeSet.of(one, other));
+                    links.add(new RingChoice.Fault(one, other, true));
                 }
             }
         });

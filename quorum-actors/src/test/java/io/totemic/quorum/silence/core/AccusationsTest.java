@@ -33,7 +33,7 @@ class AccusationsTest {
             unless they miss this node too | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:12:-:-        | BROKEN_LINK 3 | 3
             others may miss the higher end | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:3:-:-         | BROKEN_LINK 3 | 3
             of two, the common end goes    | 12345   | 1:-:-:- 2:34:34:- 3:2:2:- 4:2:2:-       | BROKEN_LINK 2 | 2
-            not with unrelated links       | 12345   | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | none          | 2345
+            of unrelated links, one end each | 12345 | 1:-:-:- 2:3:3:- 3:2:2:- 4:5:5:- 5:4:4:- | BROKEN_LINK 35 | 35
             a majority bans a node         | 123     | 1:-:-:3 2:-:-:3                         | STALLING 3    | -
             not if several stall           | 12345   | 1:-:-:45 2:-:-:5 3:-:-:5                | none          | -
             not if too few remain          | 123     | 1:2:-:3 2:-:-:3                         | none          | 2

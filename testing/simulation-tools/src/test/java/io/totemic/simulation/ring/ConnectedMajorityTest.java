@@ -38,11 +38,7 @@ final class ConnectedMajorityTest {
     private static final int EVERY = Integer.getInteger("totemic.everyPattern", 200);
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(2);
 
-    /**
-     * Nearly all take less than 10 s. In the rest, a node that was left behind waits for further timeouts. Eight
-     * patterns outside the sample take up to 19 s, and fail.
-     */
-    private static final Duration SERVES_WITHIN = Duration.ofSeconds(15);
+    private static final Duration SERVES_WITHIN = Duration.ofSeconds(10);
 
     private static final Duration QUIET = Duration.ofSeconds(Integer.getInteger("totemic.quietSeconds", 300));
 
