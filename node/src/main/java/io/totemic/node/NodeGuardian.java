@@ -4,8 +4,6 @@
  */
 package io.totemic.node;
 
-import io.totemic.totem.transfer.TransferCommand;
-import io.totemic.totem.transfer.TransferActor;
 import io.totemic.ClusterView;
 import io.totemic.Quorum;
 import io.totemic.TotemicNode;
@@ -58,6 +56,8 @@ import io.totemic.totem.link.LinkPlan;
 import io.totemic.totem.link.RevertedException;
 import io.totemic.totem.reload.ReloadActor;
 import io.totemic.totem.reload.Reloading;
+import io.totemic.totem.transfer.TransferActor;
+import io.totemic.totem.transfer.TransferCommand;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.EnumMap;

@@ -4,8 +4,6 @@
  */
 package io.totemic.node;
 
-import io.totemic.totem.transfer.TransferActor;
-import io.totemic.protocol.message.Transfers;
 import com.typesafe.config.Config;
 import io.totemic.NamePrefix;
 import io.totemic.calls.ApplicationSide;
@@ -20,6 +18,7 @@ import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.message.DiskReports;
+import io.totemic.protocol.message.Transfers;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;
@@ -27,6 +26,7 @@ import io.totemic.spi.Encryption;
 import io.totemic.spi.NodeResources;
 import io.totemic.spi.NodeServices;
 import io.totemic.totem.reload.Reloading;
+import io.totemic.totem.transfer.TransferActor;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -4,7 +4,6 @@
  */
 package io.totemic.spi;
 
-import io.totemic.protocol.message.Transfers;
 import com.typesafe.config.Config;
 import io.totemic.TotemicNode;
 import io.totemic.annotation.InternalApi;
@@ -20,6 +19,7 @@ import io.totemic.protocol.ReloadResult;
 import io.totemic.protocol.RingId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.message.DiskReports;
+import io.totemic.protocol.message.Transfers;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.lease.RingCalendar;
 import io.totemic.settings.NodeSettings;

@@ -6,6 +6,7 @@ package io.totemic.storage;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.protocol.ByteSource;
+import io.totemic.quorum.RosterStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The record files of a node, each of which has one user at a time. Safe from any thread. */
@@ -84,14 +86,15 @@ public final class RecordFiles {
                 }
                 return file;
             };
-            idle = idle.thenComposeAsync(
-                    file -> {
-                        final CompletableFuture<?> allowed = ask.apply(file);
-                        return allowed.isDone()
-                                ? CompletableFuture.completedFuture(run.apply(file))
-                                : allowed.thenApplyAsync(now -> run.apply(file), threads);
-                    },
-                    threads);
+            idle = idle.thenCompose(file -> stamped.get().thenApply(_ -> file))
+                    .thenComposeAsync(
+                            file -> {
+                                final CompletableFuture<?> allowed = ask.apply(file);
+                                return allowed.isDone()
+                                        ? CompletableFuture.completedFuture(run.apply(file))
+                                        : allowed.thenApplyAsync(now -> run.apply(file), threads);
+                            },
+                            threads);
             return result;
         }
 
@@ -159,6 +162,7 @@ public final class RecordFiles {
     private final Map<String, Turn> appending = new ConcurrentSkipListMap<>();
     private volatile List<Path> strays = List.of();
     private volatile NodeLog log;
+    private volatile Supplier<CompletableFuture<Void>> stamped = () -> CompletableFuture.completedFuture(null);
     private volatile boolean isAbandoned;
 
     /** Sets which files other node ids have left in the state directory. Call it before {@link #mount}. */
@@ -289,5 +293,12 @@ public final class RecordFiles {
 
     private static String readableOf(final String title) {
         return title.replaceAll("^\\W|[^\\w.-]", "_");
+    }
+
+    /**
+     * No task begins before the directory names the cluster whose states it gets. Called before the disk is mounted.
+     */
+    public void awaitStampOf(final RosterStore rosters) {
+        stamped = rosters::stamped;
     }
 }

@@ -211,6 +211,7 @@ public final class StateDirectory implements AutoCloseable {
     public void mount(final RecordFiles files, final Executor blocking, final LongConsumer onSync) {
         mounted = files;
         files.noteStrays(strays);
+        files.awaitStampOf(stored.rosters());
         files.mount(new FileDisk(own.replicas(), blocking, onSync));
     }
 

@@ -34,6 +34,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -100,15 +101,21 @@ public record StoredState(
         } catch (final IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
-        final FileLifeStore lives = new FileLifeStore(livesFile, executors.now());
+        final CompletableFuture<RosterStore> stamp = new CompletableFuture<>();
+        final FileLifeStore lives = new FileLifeStore(livesFile, write -> {
+            final var _ = stamp.thenCompose(RosterStore::stamped)
+                    .thenRun(() -> executors.now().execute(write));
+        });
+        final RosterStore rosters = new FileRosterStore(
+                roster,
+                config.totem().clusterName(),
+                executors,
+                () -> hasDurableState || !lives.all().isEmpty());
+        stamp.complete(rosters);
         return new StoredState(
                 notBelow(new FileRingIdStore(files, self, executors.now(), timeOfDayMs), lives.all(), timeOfDayMs),
                 new FileExpectedVotesStore(files, executors),
-                new FileRosterStore(
-                        roster,
-                        config.totem().clusterName(),
-                        executors,
-                        cluster -> hasDataOf(cluster, lives.all(), hasDurableState)),
+                rosters,
                 lives,
                 new FilePromiseStore(files, self, isFirstStart && !hasDurableState, executors));
     }
@@ -126,17 +133,6 @@ public record StoredState(
         MAIN.warn(
                 "This node was reverted to a snapshot. Its states and its roster are set aside with the ending {}",
                 REVERTED);
-    }
-
-    /**
-     * The lives say whose the data is. A reused host that crashes while it joins can have the data of its new cluster
-     * beside the roster of its former one, and that data must not make the former cluster a rival.
-     */
-    private static boolean hasDataOf(
-            final ClusterId cluster, final Collection<LifeStore.Life> lives, final boolean hasDurableState) {
-        return lives.isEmpty()
-                ? hasDurableState
-                : lives.stream().anyMatch(life -> !life.cluster().isForeignTo(cluster));
     }
 
     /** Why this roster is not that of the configured cluster; empty if only the other nodes can tell. */

@@ -28,11 +28,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -275,25 +277,30 @@ final class StoredStateTest {
         assertThat(directory.resolve("roster_1.of-0000000000000007")).exists();
     }
 
-    @ParameterizedTest
-    @CsvSource({"7, true", "0, true", "9, false"})
-    void shouldClaimOnlyDataOfTheClusterOfItsRoster(final long clusterOfData, final boolean isClaimed)
-            throws IOException {
+    @Test
+    void shouldWriteNoStateBeforeTheDirectoryNamesItsCluster() throws IOException {
         final StateFiles files = StateFiles.in(directory);
-        final ClusterId cluster = new ClusterId(clusterOfData);
         new RosterFile(files, SELF).write(RECORD, "shop");
-        new LivesFile(files, SELF)
-                .write(new TreeMap<>(Map.of("a map", new LifeStore.Life(4, 8, cluster))), Optional.empty());
-        addDurableState();
-        final WriteExecutors hungDisk = new WriteExecutors(never -> {}, never -> {});
-        final RosterStore rosters = StoredState.open(files, config("shop", 1), SELF, replicas(), hungDisk, () -> 0)
-                .rosters();
+        final ArrayDeque<Runnable> disk = new ArrayDeque<>();
+        final StoredState stored = StoredState.open(
+                files, config("shop", 1), SELF, replicas(), new WriteExecutors(disk::add, disk::add), () -> 0);
+        final RecordFiles states = new RecordFiles();
+        states.awaitStampOf(stored.rosters());
+        states.mount(replicas());
+        final ClusterId other = new ClusterId(9);
 
-        assertThat(rosters.hasReplicatedData()).isEqualTo(isClaimed);
+        stored.rosters().store(RECORD.of(new Identity(other, 8, true, false)), () -> {});
+        final Runnable slowRosterWrite = disk.remove();
+        stored.lives().store("a map", new LifeStore.Life(4, 8, other), () -> {});
+        final CompletionStage<ClusterId> seenByState = states.take("a map")
+                .submit(_ -> new RosterFile(files, SELF).read().identity().cluster());
+        assertThat(disk).isEmpty();
 
-        rosters.store(RECORD.of(new Identity(cluster, 8, true, false)), () -> {});
+        slowRosterWrite.run();
+        disk.remove().run();
 
-        assertThat(rosters.hasReplicatedData()).isTrue();
+        assertThat(seenByState).isCompletedWithValue(other);
+        assertThat(new LivesFile(files, SELF).read().lives()).containsOnlyKeys("a map");
     }
 
     @Test

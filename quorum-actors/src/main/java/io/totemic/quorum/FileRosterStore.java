@@ -15,7 +15,8 @@ import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 
 /** Keeps a {@link RosterFile} up to date. */
@@ -25,29 +26,30 @@ public final class FileRosterStore implements RosterStore {
     private final RosterFile file;
     private final String clusterName;
     private final RepeatedWrite writes;
-    private final Predicate<ClusterId> hasDataOf;
+    private final BooleanSupplier hasReplicatedData;
     private final RosterFile.Found found;
     private final Optional<LostRoster> lost;
     private volatile Identity written;
 
-    /** The identity that the node claims, which may not be written yet. */
-    private volatile Identity claimed;
+    /** The cluster of the last record, which may not be written yet. Guarded by this. */
+    private ClusterId claimed;
+
+    private volatile CompletableFuture<Void> stamped = CompletableFuture.completedFuture(null);
 
     /**
      * Reads the file.
      *
      * @param clusterName the name in this node's configuration
-     * @param hasDataOf whether the node has replicated state of a cluster, or of any for {@link ClusterId#NONE}
      */
     public FileRosterStore(
             final RosterFile file,
             final String clusterName,
             final WriteExecutors executors,
-            final Predicate<ClusterId> hasDataOf) {
+            final BooleanSupplier hasReplicatedData) {
         this.file = file;
         this.clusterName = clusterName;
         writes = new RepeatedWrite(file.toString(), executors, VOTEQ);
-        this.hasDataOf = hasDataOf;
+        this.hasReplicatedData = hasReplicatedData;
         found = file.read();
         lost = found.condition() == FileCondition.DAMAGED
                 ? Optional.of(file.marker()
@@ -57,7 +59,7 @@ public final class FileRosterStore implements RosterStore {
                 : Optional.empty();
         final Identity stored = found.identity();
         written = stored.cluster().isKnown() && !found.clusterName().equals(clusterName) ? stored.renamed() : stored;
-        claimed = written;
+        claimed = written.cluster();
     }
 
     @Override
@@ -86,17 +88,40 @@ public final class FileRosterStore implements RosterStore {
 
     @Override
     public boolean hasReplicatedData() {
-        final Identity identity = claimed;
-        return hasDataOf.test(identity.isSettled() ? identity.cluster() : ClusterId.NONE);
+        return hasReplicatedData.getAsBoolean();
+    }
+
+    @Override
+    public CompletableFuture<Void> stamped() {
+        return stamped;
     }
 
     @Override
     public void store(final RosterRecord record, final Runnable onStored) {
-        claimed = record.identity();
+        final ClusterId cluster = record.identity().cluster();
+        claim(cluster);
         writes.submit(() -> {
             write(record);
+            takeStampOf(cluster).ifPresent(waiting -> waiting.complete(null));
             onStored.run();
         });
+    }
+
+    private synchronized void claim(final ClusterId cluster) {
+        if (!cluster.equals(claimed) && stamped.isDone()) {
+            stamped = new CompletableFuture<>();
+        }
+        claimed = cluster;
+    }
+
+    /** What waits for the cluster that the disk now names; empty if a later record names another. */
+    private synchronized Optional<CompletableFuture<Void>> takeStampOf(final ClusterId cluster) {
+        if (!cluster.equals(claimed)) {
+            return Optional.empty();
+        }
+        final CompletableFuture<Void> waiting = stamped;
+        stamped = CompletableFuture.completedFuture(null);
+        return Optional.of(waiting);
     }
 
     @Override

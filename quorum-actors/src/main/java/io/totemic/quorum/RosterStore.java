@@ -7,6 +7,7 @@ package io.totemic.quorum;
 import io.totemic.quorum.core.LostRoster;
 import io.totemic.quorum.core.RosterRecord;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Persists what a node knows of the cluster's roster, and has promised about it. Called only on the ring loop. */
 public interface RosterStore {
@@ -39,9 +40,14 @@ public interface RosterStore {
     }
 
     /**
-     * Whether this node has the state of a map or another state machine, on disk or in memory. State of another cluster
-     * than that of its roster does not count. Does not block.
+     * Completes when the disk names the same cluster as the last record. No state may be written before, or a crash
+     * could leave it beside the roster of another cluster. Safe from any thread.
      */
+    default CompletableFuture<Void> stamped() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Whether this node has the state of a map or another state machine, on disk or in memory. Does not block. */
     default boolean hasReplicatedData() {
         return false;
     }

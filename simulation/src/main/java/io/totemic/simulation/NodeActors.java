@@ -91,6 +91,7 @@ final class NodeActors {
         final CompletableFuture<NodeGuardian.ProtocolActors> doors =
                 node.protocolActors().thenApply(this::doors);
         final NodeResources resources = NodeResources.of(node.lives(), configured);
+        resources.files().awaitStampOf(node.rosters());
         resources.files().mount(node.replicaFiles(), node.logBytes());
         resources.snapshotThreads(tasks::runBeside);
         resources.headroom(new Headroom(HEAP_BYTES));
@@ -210,7 +211,7 @@ final class NodeActors {
                 protocolActors.keys(),
                 protocolActors.reloads(),
                 protocolActors.disks(),
- door(protocolActors.transfers(), "transfers-door"));
+                door(protocolActors.transfers(), "transfers-door"));
     }
 
     private Behavior<NodeGuardian.Command> onCommand(

@@ -4,10 +4,10 @@
  */
 package io.totemic.simulation;
 
-import io.totemic.protocol.codec.FrameLayout;
-import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.codec.EnvelopeCodec;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.simulation.schedule.FrameStream;
 import io.totemic.totem.link.LastWill;
 import io.totemic.totem.link.LinkPlan;

@@ -9,6 +9,7 @@ import io.totemic.node.NodeRuntime;
 import io.totemic.protocol.Alarm;
 import io.totemic.protocol.Deadlines;
 import io.totemic.protocol.crypto.KeyChange;
+import io.totemic.quorum.RosterStore;
 import io.totemic.quorum.VoteQuorum;
 import io.totemic.quorum.core.VoteQuorumSettings;
 import io.totemic.settings.NodeSettings;
@@ -70,6 +71,7 @@ final class SimulatedNode implements Owner {
     private final SimulatedClock clock;
     private final SimulatedDisk.Mount disk;
     private final LifeStore lives;
+    private final RosterStore rosters;
     private long lateTurnThresholdNs;
     private final CompletableFuture<NodeGuardian.ProtocolActors> protocolActors = new CompletableFuture<>();
     private final CompletableFuture<Done> terminated = new CompletableFuture<>();
@@ -120,6 +122,7 @@ final class SimulatedNode implements Owner {
         this.disk = disk;
         disk.onWritten(this::wake);
         lives = stored.lives();
+        rosters = stored.rosters();
         clock.attach(this::alarm);
         will = LastWill.draw(
                 process.node(), new SplittableRandom(31L * scheduling.nowNs() + process.hashCode())::nextLong);
@@ -178,6 +181,10 @@ final class SimulatedNode implements Owner {
 
     boolean isDead() {
         return isDead;
+    }
+
+    RosterStore rosters() {
+        return rosters;
     }
 
     /** The node's store for the lives of state machines. */

@@ -126,7 +126,7 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
         final Optional<Party> prevailing = only(parties, party -> true)
                 .or(() -> only(parties, Party::isRunning))
                 .or(() -> only(parties, Party::isMajority))
-                .or(() -> isWhole ? amongAll(parties) : Optional.empty())
+                .or(() -> isWhole ? amongAll(parties, level) : Optional.empty())
                 .filter(Party::mayPrevail);
         if (prevailing.isEmpty()) {
             final List<Roster> rosters = parties.stream()
@@ -199,12 +199,15 @@ record ClusterChoice(RosterRecord latest, NodeSet strangers, List<Roster> rivals
     }
 
     /** Nobody else will come. Only an operator can choose between two that have data. */
-    private static Optional<Party> amongAll(final List<Party> parties) {
+    private static Optional<Party> amongAll(final List<Party> parties, final Level level) {
         if (parties.stream().noneMatch(Party::hasData)) {
             return only(parties, Party::wasRunning).or(() -> Optional.of(largest(parties)));
         }
         final int most = largest(parties).members.size();
-        return only(parties, party -> party.members.size() == most)
+        // Release 0.6 guesses that the most members are right, whoever has data.
+        @MixedWith(Level.V0_6)
+        final boolean doesSizeDecide = !level.awaitsAllFounders();
+        return only(parties, party -> doesSizeDecide && party.members.size() == most)
                 .or(() -> only(parties, Party::hasData))
                 .or(() -> only(parties, Party::wasRunning));
     }

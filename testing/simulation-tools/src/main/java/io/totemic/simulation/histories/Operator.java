@@ -6,7 +6,6 @@ package io.totemic.simulation.histories;
 
 import io.totemic.config.ClusterConfig;
 import io.totemic.membership.StateFiles;
-import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.QuorumStatus;
@@ -61,9 +60,6 @@ final class Operator {
 
     /** The lacking nodes that were given the whole directory of another cluster. */
     private final Set<Integer> reused = new TreeSet<>();
-
-    /** The hosts that were added with the roster of another cluster, and its identity, until the change is over. */
-    private final Map<Integer, ClusterId> formerClusters = new TreeMap<>();
 
     private ClusterFile file = ClusterFile.of(NAME);
     private Set<Integer> startable;
@@ -185,9 +181,7 @@ final class Operator {
                 || (isNewCluster && complaints.contains("to begin a new cluster"))) {
             // A node that has missed a change of both name and nodes cannot know its cluster again.
             tenants.check(
-                    foreign.contains(node)
-                            || speaksForFormerCluster(node, complaints)
-                            || complaints.contains("with nodes"),
+                    foreign.contains(node) || complaints.contains("with nodes"),
                     () -> "Identity: node " + node + " has its own state, but says: " + complaints);
             cluster.crash(node);
             directories.setAside(node, complaints.contains("--foreign"));
@@ -198,29 +192,12 @@ final class Operator {
         }
     }
 
-    /**
-     * A crash can come before the roster is replaced. With most votes, the host is then its former cluster again, and
-     * what it has refused as such stays refused until it restarts.
-     */
-    private boolean speaksForFormerCluster(final int node, final String complaints) {
-        return formerClusters.containsKey(node)
-                && complaints.contains("but this is cluster " + formerClusters.get(node));
-    }
-
-    private ClusterId storedClusterOf(final int node) {
-        return new RosterFile(cluster.host(node).files(), NodeId.of(node))
-                .read()
-                .identity()
-                .cluster();
-    }
-
     private void observe() {
         lacking.entrySet()
                 .removeIf(node -> tenants.hasReadSince(node.getKey(), node.getValue()) && hasStored(node.getKey()));
         foreign.retainAll(lacking.keySet());
         reused.retainAll(lacking.keySet());
         if (isContent()) {
-            formerClusters.clear();
             file.nodes().forEach(directories::backUp);
         }
         final boolean isAgreed = file.nodes().stream()
@@ -357,9 +334,6 @@ final class Operator {
             cluster.kill(node);
         } else if (!isListed && random.nextBoolean()) {
             did(random.nextBoolean() ? directories.wipe(node) : directories.reuseRoster(node), node);
-            if (storedClusterOf(node).isKnown()) {
-                formerClusters.put(node, storedClusterOf(node));
-            }
         }
         did(isListed ? (isRemoval ? "nodes removed" : "changes of votes") : "nodes added", file);
         if (random.nextBoolean()) {
