@@ -303,7 +303,7 @@ public final class AeronLinks implements Links {
 
     @Override
     public int bulkBytes() {
-        return BulkFrames.envelopeBytesIn(port.datagramBytes());
+        return BulkFrames.ENVELOPE_BYTES_MAX;
     }
 
     private boolean isConnected(final int peer) {
@@ -379,7 +379,9 @@ public final class AeronLinks implements Links {
     private int takeMoreIn(final long datagramsBefore) {
         long before = datagramsBefore;
         int taken = 0;
-        while (taken < DATAGRAMS_PER_DRIVE && counters.get(Counter.DATAGRAMS_RECEIVED) != before && !port.bulk().isCrowded()) {
+        while (taken < DATAGRAMS_PER_DRIVE
+                && counters.get(Counter.DATAGRAMS_RECEIVED) != before
+                && !port.bulk().isCrowded()) {
             before = counters.get(Counter.DATAGRAMS_RECEIVED);
             taken++;
             session.driver().receive();

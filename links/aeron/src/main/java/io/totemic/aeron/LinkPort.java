@@ -4,7 +4,6 @@
  */
 package io.totemic.aeron;
 
-import org.agrona.DirectBuffer;
 import io.totemic.config.LinkConfig;
 import io.totemic.log.NodeLoggers;
 import io.totemic.protocol.NodeId;
@@ -28,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.slf4j.Logger;
@@ -302,7 +302,7 @@ final class LinkPort implements AutoCloseable {
      */
     int onOwnFrame(final UnsafeBuffer frame, final int length, final InetSocketAddress source, final long nowNs) {
         if (BulkFrames.isBulk(frame)) {
-            return bulk.take(frame, length);
+            return bulk.take(frame, length, source);
         }
         final LastWill will = WillDatagram.read(frame, length);
         if (will == null) {
@@ -413,9 +413,20 @@ final class LinkPort implements AutoCloseable {
         final LinkChoice choice = monitor.choice(peer);
         for (final UdpLink link : links) {
             if (choice.isChosen(link.number())) {
-                final ByteBuffer datagram = bulk.datagramOf(envelope, offset, length);
-                link.onSent(peer, datagram.remaining());
-                link.meter(peer).onSent(LinkStatus.Kind.DATA, 1, link.socket().send(datagram, link.addresses().of(peer)));
+                final ByteBuffer datagrams = bulk.datagramsOf(envelope, offset, length, datagramBytes());
+                final int bytes = datagrams.remaining();
+                final int runBytes = datagramBytes() * link.segmentsAtOnce();
+                for (int at = 0; at < bytes; at += runBytes) {
+                    final int end = Math.min(bytes, at + runBytes);
+                    final int sent = link.send(
+                            datagrams,
+                            at,
+                            end,
+                            datagramBytes(),
+                            link.addresses().of(peer));
+                    link.meter(peer).onSent(LinkStatus.Kind.DATA, packets(end - at), sent);
+                }
+                link.onSent(peer, bytes);
                 return;
             }
         }

@@ -4,12 +4,11 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -20,6 +19,7 @@ import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.Trial;

@@ -4,14 +4,15 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.NodeId;
-import org.agrona.MutableDirectBuffer;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.DiskReceipt;
-import org.agrona.DirectBuffer;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
 import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+
 /**
  * Frame types 14 and 15. The header names the sender and the receiver. Then both have the ring sequence i64, the round
  * (node i32, member i32, number i64), the receiving member i32, the number of the fetch i32, an offset i32 and a
@@ -58,8 +59,13 @@ final class TransferCodec {
         return SEGMENT_HEADER_LENGTH + segment.bytes().length;
     }
 
-    private static void begin(final int type, final NodeId sender, final NodeId receiver, final TransferId id,
-            final MutableDirectBuffer buffer, final int offset) {
+    private static void begin(
+            final int type,
+            final NodeId sender,
+            final NodeId receiver,
+            final TransferId id,
+            final MutableDirectBuffer buffer,
+            final int offset) {
         FrameLayout.putHeader(buffer, offset, type, 0, sender.value());
         buffer.putInt(offset + FrameLayout.TARGET_NODE_ID_OFFSET, receiver.value(), WRITTEN);
         buffer.putLong(offset + RING_SEQ_OFFSET, id.ringSeq(), WRITTEN);
@@ -133,8 +139,13 @@ final class TransferCodec {
                 bytes);
     }
 
-    private static TransferId idOf(final int sourceOffset, final int targetOffset, final DirectBuffer buffer,
-            final int offset, final ByteOrder order, final KnownIds known) {
+    private static TransferId idOf(
+            final int sourceOffset,
+            final int targetOffset,
+            final DirectBuffer buffer,
+            final int offset,
+            final ByteOrder order,
+            final KnownIds known) {
         return new TransferId(
                 known.node(buffer.getInt(offset + sourceOffset, order)),
                 known.node(buffer.getInt(offset + targetOffset, order)),

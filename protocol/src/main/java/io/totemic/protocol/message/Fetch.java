@@ -16,7 +16,7 @@ public record Fetch(TransferId id, int number, int haveBytes, int offset, int le
     public static final int DONE = -1;
 
     /** No range is longer, so one frame causes only a short burst. */
-    public static final int LENGTH_MAX = 32 * 1024;
+    public static final int LENGTH_MAX = 32_000;
 
     /** Ends this transfer. */
     public static Fetch done(final TransferId id) {

@@ -4,8 +4,9 @@
  */
 package io.totemic.protocol.message;
 
-import java.util.Objects;
 import java.util.Arrays;
+import java.util.Objects;
+
 /**
  * Some bytes of a transfer, from its source to its target.
  *

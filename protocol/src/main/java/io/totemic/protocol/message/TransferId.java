@@ -5,6 +5,7 @@
 package io.totemic.protocol.message;
 
 import io.totemic.protocol.NodeId;
+
 /**
  * Names the bytes that one node fetches from another, outside the total order. Both know the name beforehand.
  *

@@ -4,9 +4,6 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.message.Fetch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.totemic.protocol.Level;
@@ -18,14 +15,17 @@ import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
 import io.totemic.protocol.message.OrfToken;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.TransferId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -230,19 +230,40 @@ class FrameLayoutTest {
                         """),
                 frame(
                         "fetch",
-                        new Fetch(new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9), 4, 5, 6, 16),
+                        new Fetch(
+                                new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9),
+                                4,
+                                5,
+                                6,
+                                16),
                         """
                         70c0 03 0e 00 02000000 01000000
                         0300000000000000 02000000 07000000 0800000000000000 09000000
                         04000000 06000000 10000000 05000000
+                        """,
+                        """
+                        c070 03 0e 00 00000002 00000001
+                        0000000000000003 00000002 00000007 0000000000000008 00000009
+                        00000004 00000006 00000010 00000005
                         """),
                 frame(
                         "segment",
-                        new Segment(new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9), 4, 6, 16, Segment.UNKNOWN, new byte[] {1, 2}),
+                        new Segment(
+                                new TransferId(NodeId.of(1), NODE_2, 3, new DiskReceipt.Round(NODE_2, 7, 8), 9),
+                                4,
+                                6,
+                                16,
+                                Segment.UNKNOWN,
+                                new byte[] {1, 2}),
                         """
                         70c0 03 0f 00 01000000 02000000
                         0300000000000000 02000000 07000000 0800000000000000 09000000
                         04000000 06000000 02000000 10000000 ffffffff 0102
+                        """,
+                        """
+                        c070 03 0f 00 00000001 00000002
+                        0000000000000003 00000002 00000007 0000000000000008 00000009
+                        00000004 00000006 00000002 00000010 ffffffff 0102
                         """),
                 frame(
                         "disk receipt",

@@ -4,9 +4,6 @@
  */
 package io.totemic.protocol.codec;
 
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
@@ -19,6 +16,7 @@ import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.CommitToken.MemberEntry;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -28,8 +26,10 @@ import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.TransferId;
 import io.totemic.protocol.message.Trial;
 import java.util.Arrays;
 import net.jqwik.api.Arbitraries;
@@ -168,8 +168,11 @@ final class TotemMessages {
 
     private static Arbitrary<TransferId> transferIds() {
         return Combinators.combine(
-                        nodes(), nodes(), Arbitraries.longs(),
-                        Combinators.combine(nodes(), Arbitraries.integers(), Arbitraries.longs()).as(DiskReceipt.Round::new),
+                        nodes(),
+                        nodes(),
+                        Arbitraries.longs(),
+                        Combinators.combine(nodes(), Arbitraries.integers(), Arbitraries.longs())
+                                .as(DiskReceipt.Round::new),
                         Arbitraries.integers())
                 .as(TransferId::new);
     }

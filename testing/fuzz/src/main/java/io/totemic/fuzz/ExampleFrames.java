@@ -4,9 +4,6 @@
  */
 package io.totemic.fuzz;
 
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.NodeId;
@@ -21,6 +18,7 @@ import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.Congestion;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Hearing;
 import io.totemic.protocol.message.Join;
@@ -32,8 +30,10 @@ import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
 import io.totemic.protocol.message.Reservation;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.TransferId;
 import io.totemic.protocol.message.Trial;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,8 @@ final class ExampleFrames {
                 new Forward(ONE, RING, 7, 1, 5, 1, true, data.payload()),
                 new Receipt(ONE, RING, 6, 5),
                 new Fetch(new TransferId(THREE, ONE, 8, new DiskReceipt.Round(THREE, 7, 8), 2), 1, 3, 4, 5),
-                new Segment(new TransferId(ONE, THREE, 8, new DiskReceipt.Round(THREE, 7, 8), 2), 1, 3, 6, 9, new byte[2]),
+                new Segment(
+                        new TransferId(ONE, THREE, 8, new DiskReceipt.Round(THREE, 7, 8), 2), 1, 3, 6, 9, new byte[2]),
                 new DiskReceipt(
                         ONE, RING, 5, 6, 4, List.of(new DiskReceipt.Mark(new DiskReceipt.Round(THREE, 7, 8), 9))),
                 new Pulse(ONE, 5, 6, new Pulse.Question(4, 900, 1000), Pulse.Suspects.NONE, List.of()),

@@ -12,6 +12,7 @@ import io.totemic.systemtests.clients.SessionsScenario;
 import io.totemic.systemtests.clients.StampedeScenario;
 import io.totemic.systemtests.harness.ScenarioFailure;
 import io.totemic.systemtests.http.HttpLoadScenario;
+import io.totemic.systemtests.keepers.CatchUpScenario;
 import io.totemic.systemtests.keepers.KeepersScenario;
 import io.totemic.systemtests.member.CountingMemberCommand;
 import io.totemic.systemtests.member.MapMemberCommand;
@@ -47,6 +48,7 @@ import picocli.CommandLine.Command;
             BackupScenario.class,
             BlackoutScenario.class,
             BudgetScenario.class,
+            CatchUpScenario.class,
             ClientsScenario.class,
             SessionsScenario.class,
             CrowdScenario.class,

@@ -4,9 +4,6 @@
  */
 package io.totemic.totem.link;
 
-import io.totemic.totem.transfer.TransferCommand;
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.log.NodeLoggers;
 import io.totemic.membership.MembershipActor;
 import io.totemic.protocol.NodeId;
@@ -16,6 +13,7 @@ import io.totemic.protocol.codec.KnownIds;
 import io.totemic.protocol.message.Beacon;
 import io.totemic.protocol.message.CommitToken;
 import io.totemic.protocol.message.DiskReceipt;
+import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.Join;
 import io.totemic.protocol.message.MergeDetect;
@@ -26,6 +24,7 @@ import io.totemic.protocol.message.Piece;
 import io.totemic.protocol.message.Pulse;
 import io.totemic.protocol.message.Receipt;
 import io.totemic.protocol.message.RegularMessage;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.Trial;
@@ -34,6 +33,7 @@ import io.totemic.totem.SequencerCommand;
 import io.totemic.totem.TrackerCommand;
 import io.totemic.totem.loop.LoopDuty;
 import io.totemic.totem.loop.Pause;
+import io.totemic.totem.transfer.TransferCommand;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;

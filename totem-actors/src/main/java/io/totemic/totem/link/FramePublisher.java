@@ -4,8 +4,6 @@
  */
 package io.totemic.totem.link;
 
-import io.totemic.totem.transfer.TransferFrames;
-import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.membership.MembershipFrames;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
@@ -13,6 +11,7 @@ import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.RingTime;
 import io.totemic.protocol.codec.EnvelopeCodec;
 import io.totemic.protocol.codec.FrameCodec;
+import io.totemic.protocol.codec.FrameLayout;
 import io.totemic.protocol.codec.FrameStreams;
 import io.totemic.protocol.codec.Framing;
 import io.totemic.protocol.codec.HandshakeCodec;
@@ -35,6 +34,7 @@ import io.totemic.protocol.message.TokenHoldCancel;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.Trial;
 import io.totemic.totem.TotemFrames;
+import io.totemic.totem.transfer.TransferFrames;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -211,7 +211,7 @@ public final class FramePublisher implements TotemFrames, MembershipFrames, Tran
 
     @Override
     public int segmentBytes() {
-        return Math.max(1, links.bulkBytes() - EnvelopeCodec.OVERHEAD - FrameLayout.SEGMENT_HEADER_LENGTH);
+        return links.bulkBytes() - EnvelopeCodec.OVERHEAD - FrameLayout.SEGMENT_HEADER_LENGTH;
     }
 
     /** Sends a pulse to one other node. */

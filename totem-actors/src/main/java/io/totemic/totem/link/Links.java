@@ -45,7 +45,7 @@ public interface Links extends AutoCloseable {
      */
     void sendBulk(NodeId peer, DirectBuffer buffer, int offset, int length);
 
-    /** The longest frame that {@link #sendBulk} carries at the moment. */
+    /** The longest frame that {@link #sendBulk} carries. */
     int bulkBytes();
 
     /**

@@ -4,29 +4,30 @@
  */
 package io.totemic.totem.transfer;
 
-import io.totemic.totem.transfer.core.Uploads;
-import java.util.TreeMap;
-import io.totemic.protocol.message.Transfers;
-import io.totemic.protocol.message.TransferId;
-import io.totemic.totem.transfer.core.TransferEffect;
-import io.totemic.protocol.message.TotemMessage;
-import java.util.concurrent.TimeUnit;
-import io.totemic.protocol.message.Segment;
-import io.totemic.protocol.RingTime;
-import org.apache.pekko.actor.typed.javadsl.Receive;
-import io.totemic.protocol.NodeId;
-import java.util.Map;
-import java.util.HashMap;
-import io.totemic.protocol.message.Fetch;
-import io.totemic.protocol.Effects;
-import io.totemic.totem.transfer.core.Downloads;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.Behavior;
 import io.totemic.protocol.Alarm;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.ActorContext;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import io.totemic.protocol.Deadlines;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
+import io.totemic.protocol.RingTime;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.TransferId;
+import io.totemic.protocol.message.Transfers;
+import io.totemic.totem.transfer.core.Downloads;
+import io.totemic.totem.transfer.core.TransferEffect;
+import io.totemic.totem.transfer.core.Uploads;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.javadsl.Receive;
+
 /** The transfers of one node. Its cores are {@link Uploads}, and {@link Downloads} for each source. */
 public final class TransferActor extends AbstractBehavior<TransferCommand> {
 
@@ -84,7 +85,9 @@ public final class TransferActor extends AbstractBehavior<TransferCommand> {
     }
 
     private TransferActor(
-            final ActorContext<TransferCommand> context, final NodeId self, final RingTime time,
+            final ActorContext<TransferCommand> context,
+            final NodeId self,
+            final RingTime time,
             final TransferFrames frames) {
         super(context);
         this.self = self;
@@ -149,7 +152,8 @@ public final class TransferActor extends AbstractBehavior<TransferCommand> {
     private void apply(final TransferEffect effect) {
         switch (effect) {
             case TransferEffect.Send(NodeId peer, TotemMessage frame) -> frames.sendBulk(peer, frame);
-            case TransferEffect.Want(TransferId id, int bytes) -> sources.get(id).onWanted(bytes);
+            case TransferEffect.Want(TransferId id, int bytes) ->
+                sources.get(id).onWanted(bytes);
             case TransferEffect.Ended(TransferId id) -> sources.remove(id).onEnded();
             case TransferEffect.Deliver(TransferId id, byte[] bytes, int totalBytes, boolean isLast) ->
                 (isLast ? sinks.remove(id) : sinks.get(id)).onBytes(bytes, totalBytes);

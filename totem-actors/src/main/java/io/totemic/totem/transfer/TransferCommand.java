@@ -4,11 +4,12 @@
  */
 package io.totemic.totem.transfer;
 
-import io.totemic.protocol.message.Transfers;
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.ProtocolMessage;
 import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
+import io.totemic.protocol.message.Transfers;
+
 /** Messages that {@link TransferActor} accepts. {@link Transfers} explains those of the services. */
 public sealed interface TransferCommand extends ProtocolMessage {
 

@@ -4,14 +4,15 @@
  */
 package io.totemic.totem.transfer;
 
-import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.TotemMessage;
+
 /** How the frames of transfers reach the network. Called only on the ring loop. */
 public interface TransferFrames {
 
     /** Sends a {@link Fetch} or a {@link Segment}, which may be lost. */
     void sendBulk(NodeId peer, TotemMessage frame);
 
-    /** How many bytes a segment may carry at the moment; at least one. */
+    /** How many bytes a segment may carry. */
     int segmentBytes();
 }

@@ -4,7 +4,6 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.replicated.engine.core.TransferStep;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.replicated.Place;
@@ -15,6 +14,7 @@ import io.totemic.replicated.engine.core.LogEntry;
 import io.totemic.replicated.engine.core.Replica;
 import io.totemic.replicated.engine.core.ReplicaEffect;
 import io.totemic.replicated.engine.core.StateEffect;
+import io.totemic.replicated.engine.core.TransferStep;
 import io.totemic.replicated.engine.core.Version;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -312,7 +312,8 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         memory.onStateBytes(decodingBytes);
         report.onSnapshot(effect.snapshot().remainingBytes());
         snapshots.decode(effect.snapshot(), decoded -> {
-            S next = InspectableMachine.beginningAt(machine, decoded, effect.version().place());
+            S next = InspectableMachine.beginningAt(
+                    machine, decoded, effect.version().place());
             Version reached = effect.version();
             for (final LogEntry entry : effect.entries()) {
                 next = LogReplay.after(entry, next, reached, machine, settings.commands());

@@ -221,7 +221,8 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
                                 .lookup(DispatcherSelector.fromConfig("totemic.snapshot-dispatcher"))),
                 ticks.encoding,
                 (owner, outcome) -> self.tell(new SnapshotStep<>(owner, outcome)));
-        transfers = new TransferLine<>(services.transfers(), snapshots, core, news -> self.tell(new ReplicaSignal.TransferNews<>(news)));
+        transfers = new TransferLine<>(
+                services.transfers(), snapshots, core, news -> self.tell(new ReplicaSignal.TransferNews<>(news)));
         local = new LocalState<>(machine, settings, clients, snapshots, transfers, memory, report, log);
         handOver = new HandOver<>(timers, HandOver.limitOf(settings, context.getSystem()), report);
         admission = new Admission<>(

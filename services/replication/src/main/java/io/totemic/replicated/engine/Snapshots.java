@@ -4,20 +4,21 @@
  */
 package io.totemic.replicated.engine;
 
-import java.util.function.UnaryOperator;
-import io.totemic.replicated.engine.core.Transfer;
-import java.util.function.Supplier;
-import io.totemic.replicated.ReplicationSettings;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.totemic.memory.HeavyWork;
 import io.totemic.memory.FrozenState;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletableFuture;
+import io.totemic.memory.HeavyWork;
 import io.totemic.protocol.ByteSource;
-import java.util.function.BiConsumer;
+import io.totemic.replicated.ReplicationSettings;
+import io.totemic.replicated.engine.core.Transfer;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
 /**
  * Encodes and decodes the snapshots of one replica on other threads, one task at a time. Called only by its actor,
  * which receives each {@link Outcome} as a message.

@@ -4,22 +4,23 @@
  */
 package io.totemic.replicated.engine;
 
-import io.totemic.protocol.message.Transfers;
-import io.totemic.replicated.engine.core.TransferStep;
-import io.totemic.protocol.message.TransferId;
-import io.totemic.replicated.engine.core.Transfer;
-import io.totemic.protocol.message.Segment;
-import io.totemic.replicated.engine.core.Round;
-import io.totemic.replicated.engine.core.ReplicaEffect;
-import io.totemic.replicated.engine.core.Replica;
-import io.totemic.protocol.MixedWith;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.totemic.protocol.Level;
-import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.group.GroupMember;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
+import io.totemic.protocol.message.Transfers;
+import io.totemic.replicated.engine.core.Replica;
+import io.totemic.replicated.engine.core.ReplicaEffect;
+import io.totemic.replicated.engine.core.Round;
+import io.totemic.replicated.engine.core.Transfer;
+import io.totemic.replicated.engine.core.TransferStep;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+
 /** A replica's use of the {@link Transfers} of its node. Called only by its actor. */
 final class TransferLine<S> {
 
@@ -72,7 +73,8 @@ final class TransferLine<S> {
     @MixedWith(Level.V0_6)
     private Transfer ordered;
 
-    TransferLine(final Transfers transfers, final Snapshots<S> snapshots, final Replica core, final Consumer<News> toActor) {
+    TransferLine(
+            final Transfers transfers, final Snapshots<S> snapshots, final Replica core, final Consumer<News> toActor) {
         this.transfers = transfers;
         this.snapshots = snapshots;
         this.core = core;
@@ -121,7 +123,8 @@ final class TransferLine<S> {
             case Wanted(Transfer transfer, int bytes) -> snapshots.encode(transfer, bytes);
             case Ended(Transfer transfer) -> withdraw(transfer);
             case Arrived(Transfer transfer, byte[] bytes, int totalBytes) -> {
-                fetched.computeIfPresent(transfer, (_, had) -> had + bytes.length == totalBytes ? null : had + bytes.length);
+                fetched.computeIfPresent(
+                        transfer, (_, had) -> had + bytes.length == totalBytes ? null : had + bytes.length);
                 core.onTransferred(transfer, bytes, totalBytes, out);
             }
             case Lost(Transfer transfer) -> {

@@ -29,12 +29,6 @@ final class CarelessLeaders implements CarelessUsers.Crowd {
     private static final int LAST_WRITES_MAX = 300;
     private static final Duration DELAY_MAX = Duration.ofMillis(40);
 
-    /**
-     * What a sick node has missed must reach it within one ring, and an old ring of this history lasts only some
-     * hundred frames. A frame has room for about ten writes, but the rounds of all states need their share of the ring.
-     */
-    private static final int MISSED_WRITES_PER_FRAME = 2;
-
     private record Candidate(SimulatedClient client, Election election, SharedMap<String, Integer> books) {}
 
     private final Stage stage;
@@ -43,7 +37,6 @@ final class CarelessLeaders implements CarelessUsers.Crowd {
     private final List<Place> terms = new ArrayList<>();
     private final Headway leaders = new Headway("the careless leaders");
     private int writes;
-    private long backlogLeft = Long.MAX_VALUE;
 
     CarelessLeaders(final Stage stage, final Supplier<SimulatedClient> clients) {
         this.stage = stage;
@@ -65,11 +58,6 @@ final class CarelessLeaders implements CarelessUsers.Crowd {
         }
     }
 
-    @Override
-    public void onSickness() {
-        backlogLeft = MISSED_WRITES_PER_FRAME * stage.setup().framesPerRing();
-    }
-
     /** A leader writes in its first moment too, when the writes of its predecessor are most likely to be late. */
     private Candidate stand(final SimulatedClient client) {
         final SharedMap<String, Integer> books = booksOf(client);
@@ -87,9 +75,7 @@ final class CarelessLeaders implements CarelessUsers.Crowd {
         if (!stage.isDrawn(STEPS_IN_TERM)) {
             return;
         }
-        final long backlog = Math.min(stage.random().nextInt(LAST_WRITES_MAX), backlogLeft);
-        backlogLeft -= backlog;
-        for (long left = backlog; left > 0; left--) {
+        for (int left = stage.random().nextInt(LAST_WRITES_MAX); left > 0; left--) {
             write(leader.books, token, "backlog");
         }
         write(leader.books, token, "last of " + token);

@@ -25,9 +25,6 @@ final class CarelessUsers implements Episode {
 
         List<Served> users();
 
-        /** One node is about to fall sick, and may miss everything until the repair. */
-        default void onSickness() {}
-
         /** Makes the last checks, in a healthy cluster. */
         default void audit() {}
     }
@@ -57,7 +54,6 @@ final class CarelessUsers implements Episode {
         new Progress(stage, users)
                 .watch(CALM, limits.standstill(0, Duration.ZERO).plus(TimeLimits.CLIENT), step);
 
-        crowds.forEach(Crowd::onSickness);
         final Progress progress = new Progress(stage, users);
         progress.watch(limits.exclusion().plus(limits.takeover()), sicken().plus(TimeLimits.CLIENT), step);
 

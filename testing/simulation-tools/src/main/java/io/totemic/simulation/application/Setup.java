@@ -120,11 +120,6 @@ record Setup(
         return initialSeq != 0;
     }
 
-    /** A ring is renewed when it has used half of the seqs that are left before the wrap. */
-    long framesPerRing() {
-        return ((1L << Integer.SIZE) - Integer.toUnsignedLong(initialSeq)) / 2;
-    }
-
     /** What is special about this run. */
     List<String> traits() {
         return Stream.of(

@@ -419,7 +419,10 @@ final class ReplicatedMapTest {
         await(on(1).put("during", 1, Lifetime.ttl(Duration.ofSeconds(2))));
         await(on(1).put("after", 1, Lifetime.ttl(Duration.ofSeconds(20))));
         cluster.kill(3).start(3).awaitOneRing();
-        cluster.degrade(cluster.all(), cluster.all(), LinkConditions.CALM.delaying(50_000_000L, 0))
+        cluster.degrade(
+                        cluster.all(),
+                        cluster.all(),
+                        LinkConditions.CALM.delaying(50_000_000L, 0).limitedTo(300_000))
                 .runFor(SOON);
         final ReplicatedMap<String, Integer> source = on(1);
         assertThat(valueOn(1, "during")).isPresent();

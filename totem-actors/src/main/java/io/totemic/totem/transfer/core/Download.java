@@ -4,14 +4,15 @@
  */
 package io.totemic.totem.transfer.core;
 
-import java.util.TreeMap;
-import io.totemic.protocol.message.TransferId;
-import java.util.concurrent.TimeUnit;
-import io.totemic.protocol.message.Segment;
-import java.util.Map;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
 /** The bytes of one transfer at its target: which it has, and which it asks for next. */
 final class Download {
 

@@ -4,14 +4,15 @@
  */
 package io.totemic.totem.transfer.core;
 
-import java.util.TreeMap;
-import io.totemic.protocol.message.TransferId;
-import java.util.concurrent.TimeUnit;
-import io.totemic.protocol.message.Segment;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The transfers that this node fetches from one source. They share one {@link Window}, and take turns, so a short one
  * does not wait for a long one.

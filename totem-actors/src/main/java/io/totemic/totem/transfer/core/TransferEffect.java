@@ -4,9 +4,10 @@
  */
 package io.totemic.totem.transfer.core;
 
-import io.totemic.protocol.message.TransferId;
-import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.TotemMessage;
+import io.totemic.protocol.message.TransferId;
+
 /** What {@link Uploads} and {@link Downloads} want done. */
 public sealed interface TransferEffect {
 

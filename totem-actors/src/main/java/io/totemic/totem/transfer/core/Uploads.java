@@ -4,15 +4,16 @@
  */
 package io.totemic.totem.transfer.core;
 
-import java.util.TreeMap;
-import io.totemic.protocol.message.TransferId;
-import java.util.concurrent.TimeUnit;
-import io.totemic.protocol.message.Segment;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
 /**
  * The transfers that this node offers. It only answers: the target sets the pace, and asks again for what was lost.
  *
@@ -123,15 +124,20 @@ public final class Uploads {
         } while (at < end);
     }
 
-    private static void send(final TransferId id, final Upload upload, final int number, final int offset,
-            final byte[] bytes, final Effects<TransferEffect> out) {
+    private static void send(
+            final TransferId id,
+            final Upload upload,
+            final int number,
+            final int offset,
+            final byte[] bytes,
+            final Effects<TransferEffect> out) {
         out.add(new TransferEffect.Send(
                 id.target(), new Segment(id, number, offset, upload.readyBytes, upload.totalBytes, bytes)));
     }
 
-    /** The target asks only for what it knows to be ready, so twice its bytes in flight keep its window full. */
+    /** The target asks only for what it knows to be ready, and the maker needs time, so it must be well ahead. */
     private static void wantMore(final TransferId id, final Upload upload, final Effects<TransferEffect> out) {
-        final int leadBytes = Math.clamp(2L * (upload.sentBytes - upload.haveBytes), LEAD_BYTES_MIN, LEAD_BYTES_MAX);
+        final int leadBytes = Math.clamp(4L * (upload.sentBytes - upload.haveBytes), LEAD_BYTES_MIN, LEAD_BYTES_MAX);
         final int lackingBytes = leadBytes - (upload.readyBytes - upload.sentBytes);
         if (upload.isFetched && !upload.isWanting && upload.readyBytes != upload.totalBytes && lackingBytes > 0) {
             upload.isWanting = true;

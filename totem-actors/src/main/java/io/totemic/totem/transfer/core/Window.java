@@ -5,6 +5,7 @@
 package io.totemic.totem.transfer.core;
 
 import java.util.concurrent.TimeUnit;
+
 /**
  * How many bytes may be on their way from one source. Tokens and calls share the queues of the path with them, so the
  * window shrinks as soon as those queues fill, and not only when they overflow. For example, if 1 MiB takes 11 ms for a
@@ -22,6 +23,10 @@ final class Window {
 
     /** Or a quarter of the round trip, on a long path. */
     private static final long QUEUED_NS_MAX = TimeUnit.MILLISECONDS.toNanos(5);
+
+    /** A full queue delays every round trip. A busy host delays only some, and a smaller window would not help it. */
+    private static final int DELAYED_TRIPS_MAX = 3;
+
     private static final long FIRST_ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long SLACK_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long TIMEOUT_NS_MAX = TimeUnit.SECONDS.toNanos(1);
@@ -33,6 +38,7 @@ final class Window {
     private long smoothedNs = FIRST_ROUND_TRIP_NS;
     private long deviationNs;
     private int doublings;
+    private int delayedTrips;
 
     // Of the current round trip.
     private long begunNs;
@@ -72,13 +78,16 @@ final class Window {
 
     private void resize() {
         final long queuedNs = leastNs - baseNs;
-        if (hasLoss || queuedNs > Math.max(QUEUED_NS_MAX, baseNs / 4) || bytes * queuedNs > QUEUED_BYTES_MAX * leastNs) {
+        final boolean isDelayed =
+                queuedNs > Math.max(QUEUED_NS_MAX, baseNs / 4) || bytes * queuedNs > QUEUED_BYTES_MAX * leastNs;
+        delayedTrips = isDelayed ? delayedTrips + 1 : 0;
+        if (hasLoss || delayedTrips > DELAYED_TRIPS_MAX) {
             // With the smallest window, the delay is that of other traffic or of another route.
             baseNs = bytes == BYTES_MIN ? leastNs : baseNs;
             bytes = Math.max(BYTES_MIN, bytes - bytes / 4);
             isStarting = false;
-        } else if (wasFull) {
-            bytes = Math.min(BYTES_MAX, bytes + bytes / (isStarting ? 2 : 8));
+        } else if (wasFull && !isDelayed) {
+            bytes = Math.min(BYTES_MAX, bytes + bytes / (isStarting ? 2 : 4));
         }
     }
 
@@ -96,6 +105,8 @@ final class Window {
     /** How long a request may take. One that has been overtaken gets only the time that reordering explains. */
     long timeoutNs(final boolean isOvertaken) {
         final long usualNs = smoothedNs + 4 * deviationNs;
-        return isOvertaken ? usualNs : Math.max(2 * usualNs, Math.min(TIMEOUT_NS_MAX, (usualNs + SLACK_NS) << doublings));
+        return isOvertaken
+                ? usualNs
+                : Math.max(2 * usualNs, Math.min(TIMEOUT_NS_MAX, (usualNs + SLACK_NS) << doublings));
     }
 }

@@ -4,21 +4,22 @@
  */
 package io.totemic.totem.transfer.core;
 
-import io.totemic.protocol.message.TransferId;
-import java.util.SplittableRandom;
-import io.totemic.protocol.message.Segment;
-import java.util.PriorityQueue;
-import io.totemic.protocol.NodeId;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import io.totemic.protocol.message.Fetch;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.message.DiskReceipt;
-import java.util.Comparator;
-import java.nio.ByteBuffer;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
+import io.totemic.protocol.message.TransferId;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+
 /** A source and a target, and between them a path with a delay, a rate, a queue and faults. Time is virtual. */
 final class TransferPath {
 
@@ -101,21 +102,25 @@ final class TransferPath {
 
     private void apply(final TransferEffect effect) {
         switch (effect) {
-            case TransferEffect.Send(_, Fetch fetch) -> carry(0, () -> uploads.onFetch(fetch, SEGMENT_BYTES, nowNs, out));
-            case TransferEffect.Send(_, Segment segment) -> {
+            case TransferEffect.Send(NodeId _, Fetch fetch) ->
+                carry(0, () -> uploads.onFetch(fetch, SEGMENT_BYTES, nowNs, out));
+            case TransferEffect.Send(NodeId _, Segment segment) -> {
                 sentBytes += segment.bytes().length;
                 longestQueueNs = Math.max(longestQueueNs, busyUntilNs - nowNs);
                 busyUntilNs = Math.max(busyUntilNs, nowNs) + (long) ((100 + segment.bytes().length) / bytesPerNs);
                 carry(busyUntilNs - nowNs, () -> downloads.onSegment(segment, nowNs, out));
             }
             case TransferEffect.Send other -> throw new AssertionError(other);
-            case TransferEffect.Want(TransferId id, int wanted) -> after(MS, () -> {
-                final byte[] bytes = new byte[Math.min(Math.max(wanted, 64 * 1024), unmade.get(id).remaining())];
-                unmade.get(id).get(bytes);
-                uploads.onAppend(id, bytes, unmade.get(id).limit(), out);
-            });
+            case TransferEffect.Want(TransferId id, int wanted) ->
+                after(MS, () -> {
+                    final byte[] bytes = new byte
+                            [Math.min(
+                                    Math.max(wanted, 64 * 1024), unmade.get(id).remaining())];
+                    unmade.get(id).get(bytes);
+                    uploads.onAppend(id, bytes, unmade.get(id).limit(), out);
+                });
             case TransferEffect.Ended(TransferId id) -> ended.add(id);
-            case TransferEffect.Deliver(TransferId id, byte[] bytes, _, boolean isLast) -> {
+            case TransferEffect.Deliver(TransferId id, byte[] bytes, int _, boolean isLast) -> {
                 received.get(id).writeBytes(bytes);
                 if (isLast) {
                     completedNs.put(id, nowNs);

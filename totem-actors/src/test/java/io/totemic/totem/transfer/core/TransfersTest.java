@@ -4,13 +4,15 @@
  */
 package io.totemic.totem.transfer.core;
 
+import static io.totemic.totem.transfer.core.TransferPath.MS;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.totemic.protocol.message.TransferId;
-import org.junit.jupiter.api.Test;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static io.totemic.totem.transfer.core.TransferPath.MS;
+
 final class TransfersTest {
 
     private static final int MIB = 1024 * 1024;

@@ -614,7 +614,9 @@ final class Agreement {
     /** The members that have reported another state than the chosen one. */
     List<GroupMember> lagging() {
         final Version chosen = chosen();
-        return members.stream().filter(member -> !received.get(member).version().equals(chosen)).toList();
+        return members.stream()
+                .filter(member -> !received.get(member).version().equals(chosen))
+                .toList();
     }
 
     /** The versions from which this member could replay entries; none if its state is in doubt. */

@@ -4,14 +4,15 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.RareBranch;
-import java.util.function.Predicate;
-import java.util.Optional;
-import io.totemic.protocol.MixedWith;
-import java.util.List;
-import io.totemic.protocol.Level;
-import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.RareBranch;
+import io.totemic.protocol.group.GroupMember;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
 /**
  * One replica's part in bringing the chosen state to the members that lack it: as the entries that each has missed if
  * the source still has those, and otherwise as a snapshot. The bytes travel beside the ring. Only reports of how far
@@ -159,7 +160,11 @@ final class CatchUp {
     }
 
     /** Before its report, this replica says what it still expects of those sources that are able to send it. */
-    void resume(final Round round, final Level level, final Predicate<GroupMember> isAble, final Effects<ReplicaEffect> out) {
+    void resume(
+            final Round round,
+            final Level level,
+            final Predicate<GroupMember> isAble,
+            final Effects<ReplicaEffect> out) {
         if (isOutrun || !level.transfersBesideRing()) {
             chain.clear(out);
         }
@@ -197,7 +202,8 @@ final class CatchUp {
         if (chain.isComplete(round)) {
             return true;
         }
-        final int thousandths = Math.min(ReplicaMessage.Fetched.ALL - 1, (int) (chain.share() * ReplicaMessage.Fetched.ALL));
+        final int thousandths =
+                Math.min(ReplicaMessage.Fetched.ALL - 1, (int) (chain.share() * ReplicaMessage.Fetched.ALL));
         final boolean isFar =
                 thousandths >= reportedThousandths + REPORT_THOUSANDTHS && chain.bytes() >= reportedBytes + chunkBytes;
         if (isFar || (isTick && chain.bytes() != reportedBytes)) {

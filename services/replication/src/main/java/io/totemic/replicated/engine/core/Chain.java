@@ -4,13 +4,14 @@
  */
 package io.totemic.replicated.engine.core;
 
-import java.util.function.Predicate;
-import java.util.List;
-import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.Effects;
 import io.totemic.protocol.ByteSource;
-import java.util.ArrayList;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
 /**
  * What a lagging replica has fetched, or still fetches. Each round adds a transfer, which leads from the state that an
  * earlier round has chosen to that of the new one. So a snapshot that takes three rings to arrive is followed by two
@@ -71,7 +72,8 @@ final class Chain {
     }
 
     /** Returns whether the bytes belong to this chain. */
-    boolean onBytes(final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
+    boolean onBytes(
+            final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
         final int index = indexOf(link -> link.transfer.equals(transfer));
         if (index == links.size()) {
             return false;
@@ -87,7 +89,9 @@ final class Chain {
         if (link.isComplete() && !link.isSnapshot && link.bytes > 0) {
             link.entries = LogTail.Received.decode(link.content().takeRest()).orElse(null);
             int first = index;
-            while (link.entries != null && first > 0 && !links.get(first - 1).end.equals(link.entries.base())) {
+            while (link.entries != null
+                    && first > 0
+                    && !links.get(first - 1).end.equals(link.entries.base())) {
                 first--;
             }
             drop(first, index, out);
@@ -163,8 +167,11 @@ final class Chain {
 
     /** The part of the bytes that has arrived, from 0 to 1. */
     double share() {
-        final long totalBytes = links.stream().mapToLong(link -> link.totalBytes).sum();
-        return links.stream().allMatch(link -> link.totalBytes > 0) && totalBytes > 0 ? (double) bytes() / totalBytes : 0;
+        final long totalBytes =
+                links.stream().mapToLong(link -> link.totalBytes).sum();
+        return links.stream().allMatch(link -> link.totalBytes > 0) && totalBytes > 0
+                ? (double) bytes() / totalBytes
+                : 0;
     }
 
     /** The number of links if none matches. */
@@ -178,7 +185,9 @@ final class Chain {
 
     private void drop(final int from, final int to, final Effects<ReplicaEffect> out) {
         final List<Link> dropped = links.subList(from, to);
-        dropped.stream().filter(link -> !link.isComplete()).forEach(link -> out.add(new TransferStep.Cancel(link.transfer)));
+        dropped.stream()
+                .filter(link -> !link.isComplete())
+                .forEach(link -> out.add(new TransferStep.Cancel(link.transfer)));
         dropped.clear();
     }
 }

@@ -4,16 +4,17 @@
  */
 package io.totemic.replicated.engine.core;
 
-import java.util.TreeSet;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.totemic.protocol.NodeSet;
-import java.util.Map;
-import java.util.List;
-import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.Effects;
+import io.totemic.protocol.NodeSet;
+import io.totemic.protocol.group.GroupMember;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
 /**
  * The members that lack the state of the current round, and how far each has got. This follows from the order, so all
  * members know the same. The source of the round offers each of them what it alone needs.

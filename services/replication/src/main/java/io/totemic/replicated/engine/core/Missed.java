@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.ByteSource;
+
 /**
  * All that leads a replica to the chosen state.
  *

@@ -4,9 +4,9 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.MixedWith;
-import io.totemic.protocol.Level;
 import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.protocol.group.GroupMember;
 import java.util.ArrayDeque;
 

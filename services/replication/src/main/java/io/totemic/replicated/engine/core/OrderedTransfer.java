@@ -4,14 +4,15 @@
  */
 package io.totemic.replicated.engine.core;
 
-import java.util.Optional;
-import io.totemic.protocol.MixedWith;
-import java.util.List;
-import io.totemic.protocol.Level;
-import io.totemic.protocol.group.GroupMember;
-import io.totemic.protocol.Effects;
-import java.util.Comparator;
 import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.Effects;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
+import io.totemic.protocol.group.GroupMember;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * How a ring of level 0.6 brings the chosen state to its members: as chunks in the total order, one at a time, and the
  * same for all. It ends with its round.
@@ -29,7 +30,8 @@ final class OrderedTransfer {
         this.self = self;
         this.chunkBytes = chunkBytes;
         this.outbox = outbox;
-        chunks = new OrderedChunks(agreement.round(), agreement.source(), agreement.lagging().contains(self));
+        chunks = new OrderedChunks(
+                agreement.round(), agreement.source(), agreement.lagging().contains(self));
     }
 
     OrderedChunks chunks() {
@@ -95,7 +97,8 @@ final class OrderedTransfer {
         }
         return LogTail.Received.decode(chunks.content().takeRest())
                 .filter(all -> all.end().equals(chosen))
-                .flatMap(all -> bases.stream().flatMap(base -> all.after(base).stream()).findFirst())
+                .flatMap(all ->
+                        bases.stream().flatMap(base -> all.after(base).stream()).findFirst())
                 .map(entries -> new Missed(null, entries));
     }
 }

@@ -528,7 +528,8 @@ public final class Replica {
     }
 
     /** The next bytes of a transfer that this replica fetches. The total is negative until its source knows it. */
-    public void onTransferred(final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
+    public void onTransferred(
+            final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
         rounds.onTransferred(transfer, bytes, totalBytes, out);
         proceed(out);
     }

@@ -247,7 +247,9 @@ public sealed interface ReplicaMessage {
             return buffer.array();
         }
         if (this instanceof Fetched fetched) {
-            return begin(24, fetched.round, Character.BYTES).putChar((char) fetched.thousandths).array();
+            return begin(24, fetched.round, Character.BYTES)
+                    .putChar((char) fetched.thousandths)
+                    .array();
         }
         if (this instanceof Erased erased) {
             return begin(21, erased.round, 1)

@@ -72,7 +72,7 @@ enum RoundInput {
                     case LAST_REPORT -> from == REPORTING && DECISIONS.contains(to);
                     case BEGIN -> from.isUndecided() && DECISIONS.contains(to);
                     case STATE_COMPLETE -> (from.lacksState() || from == SHARING) && to == IN_FORCE;
- case OTHERS_COMPLETE -> from == RECEIVING && to == BEHIND;
+                    case OTHERS_COMPLETE -> from == RECEIVING && to == BEHIND;
                     case NO_WAY_TO_CATCH_UP -> from.lacksState() && to == OUTRUN;
                 };
     }

@@ -4,10 +4,7 @@
  */
 package io.totemic.replicated.engine.core;
 
-import java.util.Set;
-import java.util.Optional;
 import io.totemic.protocol.AgreedRoster;
-import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.Invariants;
 import io.totemic.protocol.Level;
@@ -23,6 +20,8 @@ import io.totemic.protocol.group.Position;
 import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -610,7 +609,8 @@ public final class Rounds {
     }
 
     /** Bytes of a transfer have arrived, beside the order. */
-    void onTransferred(final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
+    void onTransferred(
+            final Transfer transfer, final byte[] bytes, final int totalBytes, final Effects<ReplicaEffect> out) {
         if (catchUp.chain().onBytes(transfer, bytes, totalBytes, out)) {
             progress++;
             reportTransfer(false, out);
@@ -690,7 +690,8 @@ public final class Rounds {
             if (missed.isPresent()) {
                 continueWith(missed.get(), out);
             } else if (!askForSnapshot(out)) {
-                throw new IllegalStateException("the entries from " + agreement.source() + " do not follow " + version());
+                throw new IllegalStateException(
+                        "the entries from " + agreement.source() + " do not follow " + version());
             }
         }
     }
@@ -841,7 +842,9 @@ public final class Rounds {
         if (awaited.contains(self)) {
             return false;
         }
-        final boolean isStateLeft = phase.hasChosen() ? agreement.hasSourceBeside(awaited) : version().isKnown();
+        final boolean isStateLeft = phase.hasChosen()
+                ? agreement.hasSourceBeside(awaited)
+                : version().isKnown();
         return settings.policy().mayBeLost() || (isStateLeft && 2 * rest > mostReplicas());
     }
 

@@ -4,13 +4,29 @@
  */
 package io.totemic.replicated.engine.core;
 
-import io.totemic.protocol.MixedWith;
-import io.totemic.protocol.Level;
 import io.totemic.protocol.ByteSource;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import java.util.List;
 
 /** An effect on the state. While a snapshot is decoded, these wait in their order, and other effects overtake them. */
-public sealed interface StateEffect extends ReplicaEffect permits TransferStep, StateEffect.Apply, StateEffect.Retain, StateEffect.Renumber, StateEffect.Confirm, StateEffect.Abandon, StateEffect.Read, StateEffect.Forget, StateEffect.KeepFile, StateEffect.Relabel, StateEffect.KeepCheckpoint, StateEffect.Replay, StateEffect.TakeSnapshot, StateEffect.EncodeChunk, StateEffect.DropSnapshot, StateEffect.InstallSnapshot {
+public sealed interface StateEffect extends ReplicaEffect
+        permits TransferStep,
+                StateEffect.Apply,
+                StateEffect.Retain,
+                StateEffect.Renumber,
+                StateEffect.Confirm,
+                StateEffect.Abandon,
+                StateEffect.Read,
+                StateEffect.Forget,
+                StateEffect.KeepFile,
+                StateEffect.Relabel,
+                StateEffect.KeepCheckpoint,
+                StateEffect.Replay,
+                StateEffect.TakeSnapshot,
+                StateEffect.EncodeChunk,
+                StateEffect.DropSnapshot,
+                StateEffect.InstallSnapshot {
 
     /** Calls the method of the handler for this effect. */
     void applyTo(StateHandler handler);

@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.group.GroupMember;
+
 /**
  * What the source of one round sends to one member that lacks the chosen state. Its first byte says what follows.
  *

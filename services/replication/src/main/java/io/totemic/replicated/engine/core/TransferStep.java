@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine.core;
 
 import io.totemic.protocol.group.GroupMember;
+
 /** An effect on a {@link Transfer}. Like the state, it waits while a snapshot is decoded. */
 public sealed interface TransferStep extends StateEffect {
 

@@ -4,9 +4,6 @@
  */
 package io.totemic.replicated.engine.core;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.nio.ByteBuffer;
 import io.totemic.protocol.AgreedRoster;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.ClusterId;
@@ -22,11 +19,14 @@ import io.totemic.protocol.group.GroupMember;
 import io.totemic.protocol.group.MemberEvent;
 import io.totemic.protocol.group.Position;
 import io.totemic.protocol.group.SendResult;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -238,7 +238,12 @@ final class HandMadeGroup {
         }
 
         private void offer(final Transfer transfer, final byte kind, final byte[] content) {
-            offers.put(transfer, ByteBuffer.allocate(1 + content.length).put(kind).put(content).array());
+            offers.put(
+                    transfer,
+                    ByteBuffer.allocate(1 + content.length)
+                            .put(kind)
+                            .put(content)
+                            .array());
         }
 
         /** Fetches a chunk, and returns whether there was one. A slow source has only the first byte of a snapshot. */
@@ -287,7 +292,10 @@ final class HandMadeGroup {
         public void installSnapshot(final StateEffect.InstallSnapshot effect) {
             state = new String(effect.snapshot().takeRest(), StandardCharsets.UTF_8);
             effect.entries().forEach(this::append);
-            received.add(effect.entries().isEmpty() ? "snapshot" : "snapshot and " + effect.entries().size());
+            received.add(
+                    effect.entries().isEmpty()
+                            ? "snapshot"
+                            : "snapshot and " + effect.entries().size());
             work.add(() -> core.onInstalled(effects));
         }
 
@@ -523,7 +531,8 @@ final class HandMadeGroup {
         for (final int node : nodes) {
             for (final Transfer transfer : List.copyOf(on(node).fetching.keySet())) {
                 final int source = transfer.source().node().value();
-                isFetched |= Arrays.stream(nodes).anyMatch(each -> each == source) && on(node).fetch(transfer, on(source));
+                isFetched |=
+                        Arrays.stream(nodes).anyMatch(each -> each == source) && on(node).fetch(transfer, on(source));
             }
         }
         return isFetched;

@@ -102,8 +102,8 @@ public final class ReplicaTarget implements FuzzTarget {
                         new ReplicaMessage.Outrun(ROUND, 1000),
                         new ReplicaMessage.Erased(ROUND, true),
                         new ReplicaMessage.CaughtUp(ROUND),
-new ReplicaMessage.Resuming(ROUND, List.of(version)),
-new ReplicaMessage.Fetched(ROUND, 500),
+                        new ReplicaMessage.Resuming(ROUND, List.of(version)),
+                        new ReplicaMessage.Fetched(ROUND, 500),
                         new ReplicaMessage.Troubles(true, false)),
                 row(
                         new ReplicaMessage.Depart(),
