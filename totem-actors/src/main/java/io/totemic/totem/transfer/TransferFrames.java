@@ -5,6 +5,8 @@
 package io.totemic.totem.transfer;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TotemMessage;
 
 /** How the frames of transfers reach the network. Called only on the ring loop. */

@@ -7,8 +7,10 @@ package io.totemic.totem.transfer.core;
 import io.totemic.protocol.Effects;
 import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TransferId;
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -38,7 +40,8 @@ final class Download {
     private final TreeMap<Integer, byte[]> early = new TreeMap<>();
 
     private final ArrayDeque<Range> again = new ArrayDeque<>();
-    private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    private final List<ByteBuffer> batch = new ArrayList<>();
+    private int deliveredBytes;
     private int haveBytes;
     private int askedBytes;
     private int readyBytes;
@@ -137,16 +140,20 @@ final class Download {
         while (!early.isEmpty() && early.firstKey() <= haveBytes) {
             final Map.Entry<Integer, byte[]> piece = early.pollFirstEntry();
             final int known = Math.min(haveBytes - piece.getKey(), piece.getValue().length);
-            batch.write(piece.getValue(), known, piece.getValue().length - known);
+            batch.add(ByteBuffer.wrap(piece.getValue()).position(known));
             haveBytes += piece.getValue().length - known;
         }
     }
 
     /** Passes on the bytes that have arrived, if it is time to. */
     void deliver(final long nowNs, final Effects<TransferEffect> out) {
-        if (isComplete() || batch.size() >= BATCH_BYTES || (batch.size() > 0 && nowNs >= batchDueNs)) {
-            out.add(new TransferEffect.Deliver(id, batch.toByteArray(), totalBytes, isComplete()));
-            batch.reset();
+        final int newBytes = haveBytes - deliveredBytes;
+        if (isComplete() || newBytes >= BATCH_BYTES || (newBytes > 0 && nowNs >= batchDueNs)) {
+            final ByteBuffer bytes = ByteBuffer.allocate(newBytes);
+            batch.forEach(bytes::put);
+            out.add(new TransferEffect.Deliver(id, bytes.array(), totalBytes, isComplete()));
+            batch.clear();
+            deliveredBytes = haveBytes;
             batchDueNs = nowNs + BATCH_NS;
         }
     }

@@ -5,6 +5,8 @@
 package io.totemic.totem.transfer.core;
 
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.message.Fetch;
+import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TotemMessage;
 import io.totemic.protocol.message.TransferId;
 

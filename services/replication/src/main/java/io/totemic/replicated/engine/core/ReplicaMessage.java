@@ -211,8 +211,7 @@ public sealed interface ReplicaMessage {
                             + (isNew ? 1 : 0));
 
             tell.version.encode(buffer).put((byte) (tell.isWitnessed ? 1 : 0)).put(tell.newLife.number());
-            tell.counting.encode(tell.provenance.encode(buffer)).put((byte) tell.bases.size());
-            tell.bases.forEach(base -> base.encode(buffer));
+            putVersions(tell.counting.encode(tell.provenance.encode(buffer)), tell.bases);
             buffer.put((byte) (tell.hasLeasedReads ? 1 : 0));
             if (tell.isKeeper || hasMark) {
                 buffer.put((byte) (tell.isKeeper ? 1 : 0));
@@ -241,10 +240,9 @@ public sealed interface ReplicaMessage {
             return begin(22, caughtUp.round, 0).array();
         }
         if (this instanceof Resuming resuming) {
-            final ByteBuffer buffer = begin(23, resuming.round, 1 + resuming.versions.size() * Version.BYTES)
-                    .put((byte) resuming.versions.size());
-            resuming.versions.forEach(version -> version.encode(buffer));
-            return buffer.array();
+            return putVersions(
+                            begin(23, resuming.round, 1 + resuming.versions.size() * Version.BYTES), resuming.versions)
+                    .array();
         }
         if (this instanceof Fetched fetched) {
             return begin(24, fetched.round, Character.BYTES)
@@ -321,6 +319,12 @@ public sealed interface ReplicaMessage {
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return null;
         }
+    }
+
+    private static ByteBuffer putVersions(final ByteBuffer buffer, final List<Version> versions) {
+        buffer.put((byte) versions.size());
+        versions.forEach(version -> version.encode(buffer));
+        return buffer;
     }
 
     private static List<Version> bases(final ByteBuffer buffer) {
