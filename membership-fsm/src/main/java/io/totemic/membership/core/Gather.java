@@ -141,9 +141,17 @@ final class Gather extends MembershipState {
         }
     }
 
-    /** The candidates from outside that have not agreed, if all members have, or a majority. */
-    NodeSet unreadyStrangers() {
+    /**
+     * The candidates from outside that have not agreed, if all members have, or a majority. Where a minority has no
+     * such candidates, its own members count: one may have gone on to another ring.
+     */
+    NodeSet unready() {
         final NodeSet members = fsm.sets().candidates().and(fsm.installedMembers());
+        if (fsm.settlesAtOnce()
+                && !fsm.isMajorityRing()
+                && members.equals(fsm.sets().candidates())) {
+            return members.minus(consensus);
+        }
         return fsm.settlesAtOnce() && (members.isSubsetOf(consensus) || fsm.isMajority(consensus.and(members)))
                 ? fsm.sets().candidates().minus(consensus).minus(fsm.installedMembers())
                 : NodeSet.EMPTY;

@@ -294,7 +294,7 @@ public final class MembershipFsm {
         return new RingOutline(
                 formation.installedMembers(),
                 formation.sets().candidates(),
-                formation.state() instanceof Gather gather ? gather.unreadyStrangers() : NodeSet.EMPTY,
+                formation.state() instanceof Gather gather ? gather.unready() : NodeSet.EMPTY,
                 configured.minus(formation.self()),
                 configured.size(),
                 rule,

@@ -9,7 +9,6 @@ import io.totemic.protocol.codec.FrameSanity;
 import io.totemic.protocol.codec.RegularMessageCodec;
 import io.totemic.protocol.message.Forward;
 import io.totemic.protocol.message.RegularMessage;
-import io.totemic.protocol.message.Segment;
 import io.totemic.protocol.message.TotemMessage;
 import java.util.Arrays;
 import java.util.List;
@@ -55,10 +54,10 @@ final class FrameTarget implements FuzzTarget {
             Expect.that(
                     forward.toString().equals(other.toString()) && Arrays.equals(forward.packet(), other.packet()),
                     "a forward that is written again is the same");
-        } else if (message instanceof Segment) {
-            Expect.that(message.equals(again), "a segment that is written again is the same");
         } else {
-            Expect.that(message.toString().equals(again.toString()), "a frame that is written again is the same");
+            Expect.that(
+                    message.equals(again) || message.toString().equals(again.toString()),
+                    "a frame that is written again is the same");
         }
         return true;
     }

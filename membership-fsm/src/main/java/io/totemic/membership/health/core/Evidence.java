@@ -11,6 +11,7 @@ import io.totemic.protocol.Symptom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -81,32 +82,41 @@ record Evidence(
      * finds itself in the best set knows all of it, and knows that there is no better one.
      */
     private SortedMap<NodeId, Symptom> outsideChoice() {
+        // Candidates that have no majority among themselves make way for one with other nodes.
+        return outsideChoice(ring.candidates())
+                .or(() -> outsideChoice(ring.peers().plus(self)))
+                .orElseGet(TreeMap::new);
+    }
+
+    /** Empty if there is no majority among these nodes. */
+    private Optional<SortedMap<NodeId, Symptom>> outsideChoice(final NodeSet nodes) {
         final List<RingChoice.Fault> faults = new ArrayList<>();
         final TreeMap<NodeId, Symptom> ends = new TreeMap<>();
-        for (final NodeId witness : witnesses().and(ring.candidates())) {
+        for (final NodeId witness : witnesses().and(nodes)) {
             reports.get(witness).forEach((node, symptom) -> {
-                if (ring.candidates().contains(node) && !node.equals(witness) && !isLossOfOneNode(node, witness)) {
+                if (nodes.contains(node) && !node.equals(witness) && !isLossOfOneNode(node, witness)) {
                     faults.add(new RingChoice.Fault(witness, node, !isTolerable(symptom)));
                     ends.put(node, symptom);
                     ends.putIfAbsent(witness, symptom);
                 }
             });
         }
-        final NodeSet bystanders = ring.candidates().minus(NodeSet.copyOf(ends.keySet()));
-        // An end of a broken path cannot tell whether it is itself to blame, so a third node decides if there is one.
-        if (ends.isEmpty() || (ends.containsKey(self) && !bystanders.isEmpty())) {
-            return new TreeMap<>();
-        }
-        final NodeSet worse = bystanders.isEmpty() ? NodeSet.EMPTY : worseEndsOf(faults);
+        final NodeSet bystanders = nodes.minus(NodeSet.copyOf(ends.keySet()));
+        final NodeSet worse = bystanders.contains(self) ? worseEndsOf(faults) : NodeSet.EMPTY;
         final NodeSet choice = RingChoice.of(
-                Stream.concat(ring.candidates().minus(worse).asList().stream(), worse.asList().stream())
+                Stream.concat(nodes.minus(worse).asList().stream(), worse.asList().stream())
                         .toList(),
                 ring.isMajority(ring.members()) ? ring.members() : NodeSet.EMPTY,
                 faults,
                 ring::isMajority);
-        final boolean isKnown = choice.contains(self) && ring.isMajority(choice.and(witnesses()));
-        ends.keySet().removeIf(node -> !isKnown || choice.contains(node));
-        return ends;
+        // An end of a broken path cannot tell whether it is itself to blame, so a third node decides if there is one.
+        final boolean decides = choice.contains(self)
+                && ring.isMajority(choice.and(witnesses()))
+                && (bystanders.isEmpty() || bystanders.contains(self));
+        ends.keySet()
+                .removeIf(node ->
+                        !decides || choice.contains(node) || !ring.candidates().contains(node));
+        return choice.isEmpty() ? Optional.empty() : Optional.of(ends);
     }
 
     private NodeSet worseEndsOf(final List<RingChoice.Fault> faults) {
@@ -153,15 +163,16 @@ record Evidence(
                 && suspects.equals(NodeSet.copyOf(causeOfMissingData().keySet()));
     }
 
-    /** The candidates from outside that keep the members from agreeing on the next ring. */
-    SortedMap<NodeId, Symptom> unreadyStrangers() {
+    /** The candidates that keep the members from agreeing on the next ring. */
+    SortedMap<NodeId, Symptom> unready() {
         final TreeMap<NodeId, Symptom> found = new TreeMap<>();
-        for (final NodeId stranger : ring.unready()) {
+        for (final NodeId candidate : ring.unready()) {
             // A minority waits for a node that is only slow, but not for one that will not join or cannot.
             if (ring.isMajority(ring.members())
-                    || reports.containsKey(stranger)
-                    || own().get(stranger) == Symptom.SILENT) {
-                found.put(stranger, Symptom.DOES_NOT_JOIN);
+                    || reports.containsKey(candidate)
+                    || (own().get(candidate) == Symptom.SILENT
+                            && !ring.members().contains(candidate))) {
+                found.put(candidate, Symptom.DOES_NOT_JOIN);
             }
         }
         return found;

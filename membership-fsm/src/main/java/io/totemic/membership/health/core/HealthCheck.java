@@ -354,7 +354,7 @@ public final class HealthCheck {
             final Evidence evidence, final Exclusions.Harm harm, final long nowNs) {
         SortedMap<NodeId, Symptom> guess = exclusions.toExclude(evidence.suspected(), harm, nowNs);
         if (guess.isEmpty() && stalledNs(nowNs) >= timers.deadlineNs()) {
-            guess = exclusions.toExclude(evidence.unreadyStrangers(), harm, nowNs);
+            guess = exclusions.toExclude(evidence.unready(), harm, nowNs);
         }
         return guess.isEmpty() && stalledNs(nowNs) >= timers.lastResortNs()
                 ? exclusions.toExclude(evidence.lastResort(), harm, nowNs)

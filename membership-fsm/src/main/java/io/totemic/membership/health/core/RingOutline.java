@@ -12,7 +12,7 @@ import io.totemic.protocol.PrimaryRule;
  *
  * @param members the members of the last installed ring; none before the first
  * @param candidates the nodes of the ring that is being formed; otherwise the members
- * @param unready candidates from outside the last ring that keep its members from agreeing on the next one
+ * @param unready candidates that keep the members from agreeing on the next one
  * @param peers the other nodes of the nodelist
  * @param configured the number of nodes in the nodelist
  * @param rule has the votes of the nodes; none without a quorum provider

@@ -93,8 +93,26 @@ final class ConnectedMajorityTest {
         Collections.shuffle(all, random);
         // This leaves the rings {1 2}, {3 4} and {5} unless a ring yields.
         final List<Cut> example = List.of(new Cut(2, 3), new Cut(2, 4), new Cut(2, 5), new Cut(3, 5), new Cut(4, 5));
+        // The last cut leaves the ring {1 2 5} without a majority, and node 3 is outside.
+        final List<Cut> oneWay = List.of(
+                new Cut(1, 3),
+                new Cut(2, 4),
+                new Cut(4, 1),
+                new Cut(4, 2),
+                new Cut(4, 3),
+                new Cut(4, 5),
+                new Cut(5, 1));
+        // Node 5 leaves the ring {3 5} for another one, and node 3 must not wait for it.
+        final List<Cut> leftBehind =
+                List.of(new Cut(1, 3), new Cut(2, 5), new Cut(3, 1), new Cut(3, 2), new Cut(4, 2), new Cut(5, 1));
+        // Nodes 1 and 2 must not wait for node 3, which one of them does not hear.
+        final List<Cut> early = List.of(new Cut(2, 3), new Cut(2, 5), new Cut(3, 5));
         return Stream.concat(
-                Stream.of(Arguments.of(Order.AT_ONCE, true, example)),
+                Stream.of(
+                        Arguments.of(Order.AT_ONCE, true, example),
+                        Arguments.of(Order.ONE_BY_ONE, false, oneWay),
+                        Arguments.of(Order.ONE_BY_ONE, false, leftBehind),
+                        Arguments.of(Order.BEFORE_THE_START, true, early)),
                 all.stream().limit(all.size() / EVERY));
     }
 
