@@ -46,6 +46,9 @@ public final class PendingCalls {
     /** Nor while the pending ones have this size. */
     public static final long BYTES_MAX = 16L * 1024 * 1024;
 
+    /** A call that was admitted may always grow to this size. So many of them fit into the limit. */
+    private static final long SMALL_BYTES = BYTES_MAX / CALLS_MAX;
+
     /** What a call beyond these limits is told. */
     public static final String TOO_MANY = "too many calls are pending on this node, at most " + CALLS_MAX + " calls or "
             + BYTES_MAX + " bytes: wait for earlier ones";
@@ -87,7 +90,7 @@ public final class PendingCalls {
     /** One call. The service answers it even if the caller has given up. */
     public final class Call<T> {
         private final Reply<T> reply;
-        private final long bytes;
+        private long bytes;
         private final Fallback<T> fallback;
 
         /** Where the call is counted beside those of other services; null if it is not. */
@@ -113,6 +116,15 @@ public final class PendingCalls {
         /** The call now waits in a replicated state, where the budget counts it instead of the shared pool. */
         public void onReplicated() {
             leavePool(this);
+        }
+
+        /**
+         * The call has this size now, because its function has run.
+         *
+         * @throws NotDoneException if it is large, and a new call would not be admitted either
+         */
+        public void resize(final long newBytes) {
+            PendingCalls.this.resize(this, newBytes);
         }
 
         /** Whether a thread waits for the reply, which then has no callbacks of the application. */
@@ -315,6 +327,27 @@ public final class PendingCalls {
         }
         count(call);
         return true;
+    }
+
+    private synchronized void resize(final Call<?> call, final long bytes) {
+        if (!unanswered.contains(call)) {
+            return;
+        }
+        setBytes(call, 0);
+        if (bytes > SMALL_BYTES && (pendingBytes >= BYTES_MAX || !pool.hasRoom(count, pendingBytes + bytes))) {
+            throw new NotDoneException(Reason.NOT_READY, whyFull());
+        }
+        setBytes(call, bytes);
+    }
+
+    private void setBytes(final Call<?> call, final long bytes) {
+        pendingBytes += bytes - call.bytes;
+        unansweredBytes += bytes - call.bytes;
+        if (call.countedIn != null) {
+            call.countedIn.remove(call.bytes);
+            call.countedIn.add(bytes);
+        }
+        call.bytes = bytes;
     }
 
     private boolean isWithinLimits() {

@@ -324,11 +324,6 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     @Override
     public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
         final Optional<PendingWrite> write = locks.map(held -> Refusals.beginWrite(held, false));
-        final Function<Stored, Decision<T>> watched = current -> {
-            final Decision<T> decision = function.apply(current);
-            onWrite(Collections.singletonList(decision.change()));
-            return decision;
-        };
         return pending.write(
                 write.orElse(PendingWrite.UNGUARDED),
                 0,
@@ -336,7 +331,18 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
                         key,
                         write.map(PendingWrite::scope),
                         call.reply(),
-                        new KeyFunction<>(watched, Optional.empty(), new LocalCaller<>(call)))));
+                        new KeyFunction<>(counted(function, call), Optional.empty(), new LocalCaller<>(call)))));
+    }
+
+    /** The result of a function counts towards the limits as the value of a put does. */
+    private <T> Function<Stored, Decision<T>> counted(
+            final Function<Stored, Decision<T>> function, final PendingCalls.Call<T> call) {
+        return current -> {
+            final Decision<T> decision = function.apply(current);
+            call.resize(decision.change() == null ? 0 : EncodedWrites.bytesOf(decision.change()));
+            onWrite(Collections.singletonList(decision.change()));
+            return decision;
+        };
     }
 
     @Override
