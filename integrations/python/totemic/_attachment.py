@@ -20,7 +20,7 @@ from ._known import KnownStates
 from ._search import Found, Scout, Search
 from ._session import Place, Session
 from ._standing import Standing
-from ._versions import VERSION, OutdatedNodes, knows_bare_names
+from ._versions import VERSION, OutdatedNodes, knows_bare_names, knows_ranges
 
 _BACKOFF_MAX = 6
 _ADMITTED_WITHIN = 4.0
@@ -269,6 +269,8 @@ class Attachment(Standing):
         """Decides for each attempt whether it may create the state, since the cluster may change while a call waits."""
         if fields.get("create") and self.known.is_of_former_cluster(state):
             fields = {**fields, "create": False}
+        if name == "scan" and not knows_ranges(place.version):
+            fields = {field: value for field, value in fields.items() if field != "limit"}
         bare_name = fields.get("create") and self.known.name_to_check(state)
         if bare_name and knows_bare_names(place.version):
             answer = place.post("check-name", {"state": state, "bareName": bare_name}, wait)

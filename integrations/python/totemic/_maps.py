@@ -48,13 +48,20 @@ class Map(State):
         """The value with its version, as the latest write has left them."""
         return entry_of(next(iter(self._read("get", {"key": to_wire(key)})["entries"]), None))
 
-    def size(self) -> int:
-        """The number of entries."""
-        return int(self._read("count", {})["size"])
+    def size(self, prefix: str | None = None) -> int:
+        """The number of entries, or of those whose keys are strings with this prefix."""
+        require(prefix is None or isinstance(prefix, str), "prefix", prefix, "a str")
+        return int(self._read("count", {} if prefix is None else {"prefix": prefix})["size"])
 
-    def items(self, prefix: str | None = None) -> list[tuple[Any, Entry]]:
-        """All entries at one moment, or those whose keys are strings with this prefix."""
-        entries = self._scan(prefix, NO_VERSION)["entries"]
+    def items(
+        self, prefix: str | None = None, *, after: object = None, limit: int | None = None
+    ) -> list[tuple[Any, Entry]]:
+        """All entries at one moment, or those whose keys are strings with this prefix. Strings come in their order.
+
+        For a page, give a `limit`, and the last key of the page before as `after`.
+        """
+        require(limit is None or (type(limit) is int and 0 < limit < 2**31), "limit", limit, "an int of at least 1")
+        entries = self._scan(prefix, NO_VERSION, after, limit)["entries"][:limit]
         return [(from_wire(each["key"]), Entry(from_wire(each["value"]), each["version"])) for each in entries]
 
     def put(
@@ -206,14 +213,16 @@ class Map(State):
     def _settle(self, astray: Write, write: Write) -> None:
         self._make(write, "write", {"changes": []})
 
-    def _scan(self, prefix: str | None, since: str) -> Json:
+    def _scan(self, prefix: str | None, since: str, after: object = None, limit: int | None = None) -> Json:
         """Joins the pages of one moment."""
-        first = {"since": since} if prefix is None else {"since": since, "prefix": prefix}
+        named = {"prefix": prefix, "after": None if after is None else to_wire(after), "limit": limit}
+        first: Json = {"since": since, **{name: field for name, field in named.items() if field is not None}}
         deadline = self._deadline()
         while now() < deadline:
             page = whole = self._read("scan", first)
-            while "cursor" in page:
-                page = self._read("scan", {**first, "cursor": page["cursor"], "after": page["last"]})
+            while "cursor" in page and (limit is None or len(whole["entries"]) < limit):
+                rest = {} if limit is None else {"limit": limit - len(whole["entries"])}
+                page = self._read("scan", {**first, **rest, "cursor": page["cursor"], "after": page["last"]})
                 if (page["version"], page["whole"]) != (whole["version"], whole["whole"]):
                     break
                 whole["entries"] += page["entries"]

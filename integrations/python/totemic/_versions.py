@@ -25,6 +25,11 @@ def knows_bare_names(version: int) -> bool:
     return version > _PREVIOUS
 
 
+# Mixed with 0.6: it takes no limit for a scan.
+def knows_ranges(version: int) -> bool:
+    return version > _PREVIOUS
+
+
 # Mixed with 0.6: it resets the limits of a topic that a call leaves out.
 def keeps_omitted_limits(version: int) -> bool:
     return version > _PREVIOUS

@@ -270,16 +270,27 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
     /** What the bytes of all keys with this prefix begin with: nothing, if the application encodes the keys. */
     public Bytes bytesOfPrefix(final K prefix) {
         final var _ = textOf(prefix);
-        return keys instanceof SerializedPayloads<K> ? key(prefix).bytes() : Bytes.of(new byte[0]);
+        return keepsPrefixes() ? key(prefix).bytes() : Bytes.of(new byte[0]);
+    }
+
+    /** Whether the keys with one prefix are neighbours, because a string is written as a fixed header and UTF-8. */
+    public boolean keepsPrefixes() {
+        return keys instanceof SerializedPayloads<K>;
     }
 
     public Stream<Bytes> keysStartingWith(final K prefix, final MapContent map) {
+        return keysStartingWith(prefix, Optional.empty(), map);
+    }
+
+    Stream<Bytes> keysStartingWith(final K prefix, final Optional<K> after, final MapContent map) {
         final String text = textOf(prefix);
         final Predicate<Bytes> matches =
                 key -> textAt(key).filter(found -> found.startsWith(text)).isPresent();
-        // Pekko writes a string as a fixed header and UTF-8, so those with one prefix are neighbours.
-        return keys instanceof SerializedPayloads<K>
-                ? map.entries().tailMap(key(prefix).bytes()).keySet().stream().takeWhile(matches)
-                : map.entries().keySet().stream().filter(matches);
+        final Bytes least = bytesOfPrefix(prefix);
+        final Bytes first = after.map(last -> key(last).bytes().next())
+                .filter(next -> next.compareTo(least) > 0)
+                .orElse(least);
+        final Stream<Bytes> later = map.entries().tailMap(first).keySet().stream();
+        return keepsPrefixes() ? later.takeWhile(matches) : later.filter(matches);
     }
 }

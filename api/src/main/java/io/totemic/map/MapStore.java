@@ -40,9 +40,13 @@ public interface MapStore<K, V> {
 
     CompletionStage<Snapshot<K, V>> read();
 
-    /** Like {@link #read}, but the snapshot may lack the entries that do not have this prefix. */
-    default CompletionStage<Snapshot<K, V>> readAtLeast(final K prefix) {
+    /** Like {@link #read}, but the snapshot may lack the entries outside this range. */
+    default CompletionStage<Snapshot<K, V>> readAtLeast(final Range<K> range) {
         return read();
+    }
+
+    default CompletionStage<Integer> countPrefix(final K prefix) {
+        return read().thenApply(map -> map.countPrefix(prefix));
     }
 
     /** Like {@link #read}, but of a large map the snapshot may have only the first entries. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
@@ -41,11 +42,31 @@ public interface SharedMap<K, V> extends AutoCloseable {
 
     /**
      * The entries whose keys begin with this one, at one moment between the call and its completion. A client fetches
-     * only these.
+     * only these. They come in the order of {@link #readPage(Object, int)}.
      *
      * @throws IllegalArgumentException unless keys are strings
      */
     CompletionStage<Map<K, Entry<V>>> readPrefix(K prefix);
+
+    /**
+     * The first entries whose keys begin with this one, at one moment. Keys are ordered by their Unicode code points,
+     * so "B" comes before "a", and "10" before "9". The cost follows the limit, and not the size of the map. With a
+     * codec of your own for keys, the order is that of its bytes, and the call reads all keys.
+     *
+     * @param limit at least 1. A page with fewer entries is the last one
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    CompletionStage<SequencedMap<K, Entry<V>>> readPage(K prefix, int limit);
+
+    /** The same for the entries after this key, which is usually the last one of the page before. It need not exist. */
+    CompletionStage<SequencedMap<K, Entry<V>>> readPage(K prefix, K after, int limit);
+
+    /**
+     * How many keys begin with this one. No entry is fetched for that, unless the keys have a codec of your own.
+     *
+     * @throws IllegalArgumentException unless keys are strings
+     */
+    CompletionStage<Integer> countPrefix(K prefix);
 
     /** Writes an entry that remains until it is removed. Completes with its version. */
     CompletionStage<Place> put(K key, V value);

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 
@@ -80,14 +81,39 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
      * @throws IllegalArgumentException unless keys are strings
      */
     public Map<K, Entry<V>> startingWith(final K prefix) {
-        final Map<K, Entry<V>> entries = new LinkedHashMap<>();
-        final var _ = EntryCodec.textOf(prefix);
+        return page(prefix, Integer.MAX_VALUE);
+    }
+
+    /** The first of those entries; see {@link SharedMap#readPage(Object, int)}. */
+    public SequencedMap<K, Entry<V>> page(final K prefix, final int limit) {
+        return entriesOf(Range.of(prefix, Optional.empty(), limit));
+    }
+
+    /** The same for the entries after this key. */
+    public SequencedMap<K, Entry<V>> page(final K prefix, final K after, final int limit) {
+        return entriesOf(Range.of(prefix, Optional.of(after), limit));
+    }
+
+    SequencedMap<K, Entry<V>> entriesOf(final Range<K> range) {
+        final SequencedMap<K, Entry<V>> entries = new LinkedHashMap<>();
         if (codec != null) {
-            codec.keysStartingWith(prefix, state)
+            codec.keysStartingWith(range.prefix(), range.after(), state)
+                    .limit(range.limit())
                     .forEach(key -> entries.put(
                             codec.key(key), codec.entry(state.entries().get(key))));
         }
         return entries;
+    }
+
+    /** See {@link SharedMap#countPrefix}. */
+    public int countPrefix(final K prefix) {
+        final var _ = EntryCodec.textOf(prefix);
+        if (codec == null) {
+            return 0;
+        }
+        return codec.keepsPrefixes()
+                ? state.countStartingWith(codec.bytesOfPrefix(prefix))
+                : (int) codec.keysStartingWith(prefix, state).count();
     }
 
     /** Number of entries. */

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
@@ -103,8 +104,27 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<Map<K, Entry<V>>> readPrefix(final K prefix) {
+        return readPage(prefix, Integer.MAX_VALUE).thenApply(all -> all);
+    }
+
+    @Override
+    public CompletionStage<SequencedMap<K, Entry<V>>> readPage(final K prefix, final int limit) {
+        return read(Range.of(prefix, Optional.empty(), limit));
+    }
+
+    @Override
+    public CompletionStage<SequencedMap<K, Entry<V>>> readPage(final K prefix, final K after, final int limit) {
+        return read(Range.of(prefix, Optional.of(after), limit));
+    }
+
+    private CompletionStage<SequencedMap<K, Entry<V>>> read(final Range<K> range) {
+        return store.readAtLeast(range).thenApply(found -> found.entriesOf(range));
+    }
+
+    @Override
+    public CompletionStage<Integer> countPrefix(final K prefix) {
         final var _ = EntryCodec.textOf(prefix);
-        return store.readAtLeast(prefix).thenApply(found -> found.startingWith(prefix));
+        return store.countPrefix(prefix);
     }
 
     @Override

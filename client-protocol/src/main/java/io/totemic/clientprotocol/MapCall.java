@@ -60,17 +60,26 @@ public sealed interface MapCall extends Call.ToState {
         }
     }
 
-    record Count(String map, boolean create, Long timeoutMs) implements MapCall {}
+    /** Counts the keys with the prefix, or all if there is none. */
+    record Count(String map, boolean create, Long timeoutMs, EncodedKey prefix) implements MapCall {}
 
     /**
      * A later page needs the cursor of the page before it, and the last key of that page. With {@code since}, only what
-     * has changed after that place is read.
+     * has changed after that place is read. A page that has reached its {@code limit} of keys is the last one.
      */
     record Scan(
-            String map, boolean create, Long timeoutMs, EncodedKey prefix, String cursor, EncodedKey after, Place since)
+            String map,
+            boolean create,
+            Long timeoutMs,
+            EncodedKey prefix,
+            String cursor,
+            EncodedKey after,
+            Place since,
+            Integer limit)
             implements MapCall {
         public Scan {
             Limits.require(cursor == null || after != null, "a cursor needs the last key as \"after\"");
+            Limits.require(limit == null || limit >= 1, "limit must be at least 1");
         }
     }
 

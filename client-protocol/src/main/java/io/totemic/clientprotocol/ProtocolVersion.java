@@ -37,6 +37,12 @@ public enum ProtocolVersion {
         return this != V8;
     }
 
+    /** Whether a scan takes a limit, and a count a prefix. */
+    @MixedWith(Level.V0_6)
+    public boolean knowsRanges() {
+        return this != V8;
+    }
+
     /** Whether a key may tell which of its fields its class fixes. */
     @MixedWith(Level.V0_6)
     public boolean knowsKeyTypes() {

@@ -21,6 +21,7 @@ import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
+import io.totemic.map.Range;
 import io.totemic.map.Reason;
 import io.totemic.map.RecentEntries;
 import io.totemic.map.Refusals;
@@ -41,6 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -79,14 +81,41 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     @Override
-    public CompletionStage<Snapshot<K, V>> readAtLeast(final K prefix) {
-        return calls.callBack(snapshotOf(codec.bytesOfPrefix(prefix), calls.terms()), map -> map);
+    public CompletionStage<Snapshot<K, V>> readAtLeast(final Range<K> range) {
+        final Listing.Extent extent = codec.keepsPrefixes()
+                ? new Listing.Extent(
+                        codec.bytesOfPrefix(range.prefix()),
+                        range.after().map(key -> codec.key(key).bytes()),
+                        range.limit())
+                : Listing.Extent.of(ALL_KEYS);
+        return calls.callBack(snapshotOf(extent, calls.terms()), map -> map);
+    }
+
+    @Override
+    public CompletionStage<Integer> countPrefix(final K prefix) {
+        if (!codec.keepsPrefixes()) {
+            return MapStore.super.countPrefix(prefix);
+        }
+        final Bytes bytes = codec.bytesOfPrefix(prefix);
+        final Terms terms = calls.terms();
+        @MixedWith(Level.V0_6)
+        final AtomicBoolean isCounted = new AtomicBoolean();
+        final Lane.Draft count = (session, ms) -> {
+            isCounted.set(session.version.knowsRanges());
+            return new MapCall.Count(name, calls.mayCreate(), ms, isCounted.get() ? EncodedKey.exactly(bytes) : null);
+        };
+        return calls.callBack(
+                read(bytes.length(), terms, count, Answer.Entries::size)
+                        .thenCompose(size -> isCounted.get()
+                                ? CompletableFuture.completedFuture(size)
+                                : list(bytes, null, terms).thenApply(all -> all.entries.size())),
+                size -> size);
     }
 
     @Override
     public CompletionStage<Snapshot<K, V>> readSome() {
         final Lane.Draft scan = (session, ms) ->
-                new MapCall.Scan(name, calls.mayCreate(), ms, EncodedKey.exactly(ALL_KEYS), null, null, null);
+                new MapCall.Scan(name, calls.mayCreate(), ms, EncodedKey.exactly(ALL_KEYS), null, null, null, null);
         return calls.callBack(read(0, calls.terms(), scan, page -> page), page -> {
             final Listing first = new Listing();
             first.add(page);
@@ -140,39 +169,50 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<Integer> size(final Terms terms) {
-        return read(0, terms, (session, ms) -> new MapCall.Count(name, calls.mayCreate(), ms), Answer.Entries::size);
+        return read(
+                0, terms, (session, ms) -> new MapCall.Count(name, calls.mayCreate(), ms, null), Answer.Entries::size);
     }
 
     CompletableFuture<Snapshot<K, V>> listAll(final Terms terms) {
-        return snapshotOf(ALL_KEYS, terms);
+        return snapshotOf(Listing.Extent.of(ALL_KEYS), terms);
     }
 
-    private CompletableFuture<Snapshot<K, V>> snapshotOf(final Bytes prefix, final Terms terms) {
-        return list(prefix, null, terms)
+    private CompletableFuture<Snapshot<K, V>> snapshotOf(final Listing.Extent extent, final Terms terms) {
+        return listRest(extent, null, terms, new Listing())
                 .thenApply(all -> new Snapshot<>(() -> all.entries, all.place(), Role.SERVING, codec));
     }
 
     /** Reads what has changed after {@code since}; all entries if that is null, or the node cannot tell. */
     CompletableFuture<Listing> list(final Bytes prefix, final Place since, final Terms terms) {
-        return listRest(EncodedKey.exactly(prefix), since, terms, new Listing());
+        return listRest(Listing.Extent.of(prefix), since, terms, new Listing());
     }
 
     private CompletableFuture<Listing> listRest(
-            final EncodedKey prefix, final Place since, final Terms terms, final Listing listing) {
+            final Listing.Extent extent, final Place since, final Terms terms, final Listing listing) {
+        final EncodedKey prefix = EncodedKey.exactly(extent.prefix());
         final String cursor = listing.cursor();
-        final EncodedKey after = listing.lastKey();
+        final EncodedKey after =
+                cursor == null ? extent.after().map(EncodedKey::exactly).orElse(null) : listing.lastKey();
+        final Integer limit = extent.limit() == Integer.MAX_VALUE ? null : extent.limit() - listing.entries.size();
         final long bytes = (long) prefix.bytes().length()
                 + (after == null ? 0 : after.bytes().length());
-        final Lane.Draft scan =
-                (session, ms) -> new MapCall.Scan(name, calls.mayCreate(), ms, prefix, cursor, after, since);
+        final Lane.Draft scan = (session, ms) -> new MapCall.Scan(
+                name,
+                calls.mayCreate(),
+                ms,
+                prefix,
+                cursor,
+                after,
+                since,
+                session.version.knowsRanges() ? limit : null);
         return read(bytes, terms, scan, page -> page).thenCompose(page -> {
             if (listing.add(page)) {
-                return page.cursor() == null
+                return page.cursor() == null || listing.entries.size() >= extent.limit()
                         ? CompletableFuture.completedFuture(listing)
-                        : listRest(prefix, since, terms, listing);
+                        : listRest(extent, since, terms, listing);
             }
             return calls.loop.nowNs() - terms.deadlineNs() < 0
-                    ? listRest(prefix, since, terms, new Listing())
+                    ? listRest(extent, since, terms, new Listing())
                     : CompletableFuture.failedFuture(
                             new NotDoneException(Reason.NOT_READY, "the entries could not be read within the timeout"));
         });

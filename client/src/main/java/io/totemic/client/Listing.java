@@ -12,12 +12,22 @@ import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The pages of one scan that a client has read so far. They all show the same moment. */
 final class Listing {
+
+    /** What a scan is for: at most so many of the keys with a prefix, after a key if one is given. */
+    record Extent(Bytes prefix, Optional<Bytes> after, int limit) {
+
+        static Extent of(final Bytes prefix) {
+            return new Extent(prefix, Optional.empty(), Integer.MAX_VALUE);
+        }
+    }
+
     final SortedMap<Bytes, Stored> entries = new TreeMap<>();
     private final List<Bytes> removed = new ArrayList<>();
 

@@ -5,6 +5,7 @@
 package io.totemic.map.data;
 
 import java.util.Arrays;
+import java.util.Optional;
 
 /** An encoded key or value, which is compared by its content. That must not be modified. */
 public record Bytes(byte[] content) implements Comparable<Bytes> {
@@ -32,6 +33,18 @@ public record Bytes(byte[] content) implements Comparable<Bytes> {
     /** The least bytes that are greater than these. */
     public Bytes next() {
         return of(Arrays.copyOf(content, content.length + 1));
+    }
+
+    /** The least bytes that are greater than all which begin with these; empty if there are none. */
+    public Optional<Bytes> endOfPrefix() {
+        for (int length = content.length; length > 0; length--) {
+            if (content[length - 1] != -1) {
+                final byte[] end = Arrays.copyOf(content, length);
+                end[length - 1]++;
+                return Optional.of(of(end));
+            }
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -21,6 +21,14 @@ public interface MapContent {
 
     SortedMap<Bytes, Stored> entries();
 
+    /** How many keys begin with these bytes. */
+    default int countStartingWith(final Bytes prefix) {
+        return prefix.endOfPrefix()
+                .map(end -> entries().subMap(prefix, end))
+                .orElseGet(() -> entries().tailMap(prefix))
+                .size();
+    }
+
     default Spellings spellings() {
         return Spellings.NONE;
     }

@@ -165,7 +165,9 @@ final class MapRequests implements ClientRequests {
                     : Optional.empty();
             return Answer.Entries.of(
                     moment.place(),
-                    moment.state().entries().size(),
+                    call instanceof MapCall.Count count && count.prefix() != null
+                            ? moment.state().countStartingWith(count.prefix().bytes())
+                            : moment.size(),
                     found.map(Answer.Item::of).stream().toList(),
                     null);
         });

@@ -80,7 +80,8 @@ final class Scans {
         final List<EncodedKey> removed = new ArrayList<>();
         final Iterator<Bytes> keys = changed.keys().iterator();
         EncodedKey last = null;
-        for (long bytes = 0; bytes < PAGE_BYTES && keys.hasNext(); ) {
+        int keysLeft = Objects.requireNonNullElse(call.limit(), Integer.MAX_VALUE);
+        for (long bytes = 0; bytes < PAGE_BYTES && keysLeft > 0 && keys.hasNext(); keysLeft--) {
             last = EncodedKey.exactly(keys.next());
             final Stored stored = moment.state().entries().get(last.bytes());
             if (stored == null) {
@@ -93,7 +94,7 @@ final class Scans {
             }
         }
 
-        final String cursor = keys.hasNext() ? UUID.randomUUID().toString() : null;
+        final String cursor = keysLeft > 0 && keys.hasNext() ? UUID.randomUUID().toString() : null;
         if (cursor == null) {
             kept.close();
         } else {

@@ -53,7 +53,7 @@ final class RightsTest {
     }
 
     private static Call create(final String map) {
-        return new MapCall.Count(map, true, null);
+        return new MapCall.Count(map, true, null, null);
     }
 
     private static String codeOf(final Answer answer) {

@@ -278,7 +278,7 @@ final class SimulatedClientsTest {
                 .find(KeptCluster.MAP, OpenState.class)
                 .orElseThrow();
         final ClientRequests requests = new MapType().requests(null).orElseThrow();
-        final MapCall.Count count = new MapCall.Count("unused", false, null);
+        final MapCall.Count count = new MapCall.Count("unused", false, null, null);
 
         final Map<CompletionStage<Place>, CompletionStage<? extends Answer>> readsAfterWrites = new LinkedHashMap<>();
 

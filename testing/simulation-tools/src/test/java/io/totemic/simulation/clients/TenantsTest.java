@@ -150,7 +150,7 @@ final class TenantsTest {
         start(given);
         for (final Rights each : List.of(GREEDY, MODEST)) {
             final long maps = IntStream.range(0, 250)
-                    .mapToObj(number -> call(each, new MapCall.Count(each.name() + "/" + number, true, null)))
+                    .mapToObj(number -> call(each, new MapCall.Count(each.name() + "/" + number, true, null, null)))
                     .takeWhile(answer -> !(answer instanceof Answer.NotDone))
                     .count();
 
@@ -161,11 +161,11 @@ final class TenantsTest {
     @SimulatedTest(seeds = 1)
     void shouldAnswerOthersWhileOneHasTooManyCallsPending(final SimulatedCluster given) {
         start(given);
-        call(MODEST, new MapCall.Count("modest/a", true, null));
-        final var _ = gateway.call(Collections.nCopies(8_192, new MapCall.Count("greedy/a", true, null)), GREEDY);
+        call(MODEST, new MapCall.Count("modest/a", true, null, null));
+        final var _ = gateway.call(Collections.nCopies(8_192, new MapCall.Count("greedy/a", true, null, null)), GREEDY);
 
-        final var ofGreedy = gateway.call(List.of(new MapCall.Count("greedy/a", true, null)), GREEDY);
-        final var ofModest = gateway.call(List.of(new MapCall.Count("modest/a", true, null)), MODEST);
+        final var ofGreedy = gateway.call(List.of(new MapCall.Count("greedy/a", true, null, null)), GREEDY);
+        final var ofModest = gateway.call(List.of(new MapCall.Count("modest/a", true, null, null)), MODEST);
 
         assertThat(served(cluster.await(ofGreedy, A_WHILE))).isZero();
         assertThat(served(cluster.await(ofModest, A_WHILE))).isOne();
@@ -179,20 +179,22 @@ final class TenantsTest {
             IntStream.range(0, entries).forEach(key -> put(each, key, 300_000));
         }
         Answer.Entries page =
-                (Answer.Entries) call(MODEST, new MapCall.Scan("modest/a", false, null, null, null, null, null));
+                (Answer.Entries) call(MODEST, new MapCall.Scan("modest/a", false, null, null, null, null, null, null));
         final Place moment = page.version();
         int pages = 1;
 
         for (; page.cursor() != null; pages++) {
             final int scans = pages == 1 ? 2_100 : 10;
             assertThat(served(call(
-                            GREEDY, scans, any -> new MapCall.Scan("greedy/a", false, null, null, null, null, null))))
+                            GREEDY,
+                            scans,
+                            any -> new MapCall.Scan("greedy/a", false, null, null, null, null, null, null))))
                     .isEqualTo(scans);
             put(MODEST, entries, 1);
             cluster.runFor(Duration.ofSeconds(4));
             final EncodedKey last = page.entries().get(0).key();
             page = (Answer.Entries)
-                    call(MODEST, new MapCall.Scan("modest/a", false, null, null, page.cursor(), last, null));
+                    call(MODEST, new MapCall.Scan("modest/a", false, null, null, page.cursor(), last, null, null));
             assertThat(page.version()).isEqualTo(moment);
         }
 

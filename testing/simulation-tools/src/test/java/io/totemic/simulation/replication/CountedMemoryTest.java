@@ -130,7 +130,14 @@ final class CountedMemoryTest {
         final Function<String, Answer.Entries> scan = cursor -> (Answer.Entries) cluster.await(
                         gateway.call(
                                 List.of(new MapCall.Scan(
-                                        "it", false, null, null, cursor, cursor == null ? null : FIRST_KEY, null)),
+                                        "it",
+                                        false,
+                                        null,
+                                        null,
+                                        cursor,
+                                        cursor == null ? null : FIRST_KEY,
+                                        null,
+                                        null)),
                                 Rights.ALL),
                         A_WHILE)
                 .get(0);

@@ -200,7 +200,7 @@ final class SharedRoomTest {
         assertThat(cluster.runFor(SOON).totemic(1).replicas().budget().usedBytes())
                 .isBetween(210L * 16_384, 210L * 20_000);
         final IntFunction<Answer> create = i -> cluster.await(
-                        gateway.call(List.of(new MapCall.Count("map " + i, true, null)), Rights.ALL), A_WHILE)
+                        gateway.call(List.of(new MapCall.Count("map " + i, true, null, null)), Rights.ALL), A_WHILE)
                 .get(0);
 
         assertThat(IntStream.range(0, 200).mapToObj(create)).noneMatch(Answer.NotDone.class::isInstance);
