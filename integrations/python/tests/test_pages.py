@@ -26,5 +26,7 @@ class PageTest(KeeperTest):
         page = entries.items("key-", after="key-0", limit=5)
         self.assertEqual([key for key, _ in page], [f"key-{number}" for number in range(1, 6)])
 
-    def test_a_limit_below_one_is_refused(self) -> None:
-        self.assertRaisesRegex(Exception, "at least 1", self.client.map(self.name).items, limit=0)
+    def test_what_would_never_end_a_loop_is_refused(self) -> None:
+        items = self.client.map(self.name).items
+        self.assertRaisesRegex(ValueError, "limit is 0", items, limit=0)
+        self.assertRaisesRegex(TypeError, "after must be a str", items, "a/", after=7)

@@ -60,7 +60,10 @@ class Map(State):
 
         For a page, give a `limit`, and the last key of the page before as `after`.
         """
-        require(limit is None or (type(limit) is int and 0 < limit < 2**31), "limit", limit, "an int of at least 1")
+        require(prefix is None or after is None or isinstance(after, str), "after", after, "a str, like the prefix")
+        require(limit is None or type(limit) is int, "limit", limit, "an int")
+        if limit is not None and not 0 < limit < 2**31:
+            raise ValueError(f"limit is {limit}, and must be at least 1 and below 2**31")
         entries = self._scan(prefix, NO_VERSION, after, limit)["entries"][:limit]
         return [(from_wire(each["key"]), Entry(from_wire(each["value"]), each["version"])) for each in entries]
 

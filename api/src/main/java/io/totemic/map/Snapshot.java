@@ -91,7 +91,7 @@ public final class Snapshot<K, V> implements ReplicatedMap.ReadReply<K, V> {
 
     /** The same for the entries after this key. */
     public SequencedMap<K, Entry<V>> page(final K prefix, final K after, final int limit) {
-        return entriesOf(Range.of(prefix, Optional.of(after), limit));
+        return entriesOf(Range.after(prefix, after, limit));
     }
 
     SequencedMap<K, Entry<V>> entriesOf(final Range<K> range) {

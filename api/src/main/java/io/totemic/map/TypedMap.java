@@ -114,7 +114,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<SequencedMap<K, Entry<V>>> readPage(final K prefix, final K after, final int limit) {
-        return read(Range.of(prefix, Optional.of(after), limit));
+        return read(Range.after(prefix, after, limit));
     }
 
     private CompletionStage<SequencedMap<K, Entry<V>>> read(final Range<K> range) {
