@@ -301,6 +301,9 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     @Override
     public void transfer(final TransferStep effect) {
+        if (effect instanceof TransferStep.Start(var transfer)) {
+            report.onFetching(transfer.source().node());
+        }
         transfers.on(effect, state);
     }
 

@@ -5,6 +5,7 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.log.NodeLoggers;
+import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.SickNode;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -270,6 +271,10 @@ final class ReplicaReport {
             case UNKNOWN -> new Unknown<>();
             case NOT_QUORATE -> new NotQuorate<>();
         };
+    }
+
+    void onFetching(final NodeId source) {
+        REPLICA.atLevel(NodeLoggers.routine()).log("{}: catching up from node {}", group, source);
     }
 
     void onSnapshot(final int bytes) {

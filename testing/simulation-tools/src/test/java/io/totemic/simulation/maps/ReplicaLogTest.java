@@ -78,4 +78,17 @@ final class ReplicaLogTest {
         cluster.crash(3).runFor(A_WHILE).await(maps.on(1).put("tea", "2"), A_WHILE);
         assertThat(linesWith("serving on ring")).as("a new ring is routine").isEqualTo(3);
     }
+
+    @SimulatedTest(seeds = 1)
+    void shouldNameTheNodeFromWhichAReplicaCatchesUp(final SimulatedCluster cluster) {
+        final var maps = cluster.openOnEach(
+                node -> ReplicatedMap.open(node, "stock", MapSettings.ofInMemory(String.class, String.class)));
+        cluster.start().awaitOneRing().await(maps.on(1).put("tea", "1"), A_WHILE);
+        logger.setLevel(Level.DEBUG);
+
+        cluster.crash(3).start().awaitOneRing().runFor(A_WHILE);
+
+        assertThat(linesWith("catching up from node 1") + linesWith("catching up from node 2"))
+                .isEqualTo(1);
+    }
 }
