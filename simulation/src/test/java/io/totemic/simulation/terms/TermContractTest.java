@@ -137,8 +137,12 @@ final class TermContractTest {
             inject(cluster, first, fault, stories);
             if (kind == TermKind.JOB) {
                 // A job that was done in time leaves nothing for the second process.
-                stories.forEach(story ->
-                        second.coordinator().queue(story.name, String.class).put("next"));
+                // The consumer of the first may be free again, so there is a job for each.
+                for (final Story story : stories) {
+                    final var queue = second.coordinator().queue(story.name, String.class);
+                    queue.put("next");
+                    queue.put("another");
+                }
             }
             cluster.runUntil(() -> stories.stream().allMatch(story -> story.hasSecondWritten), MINUTE);
             cluster.runFor(Duration.ofSeconds(5));
