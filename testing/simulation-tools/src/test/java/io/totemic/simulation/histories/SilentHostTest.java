@@ -39,6 +39,8 @@ final class SilentHostTest {
 
     private static final String TOKEN = "token: 3650";
     private static final String SILENCE = "totemic.silence: 900";
+    private static final long HOLD_MS = 685;
+    private static final long TAKEOVER_MS = 3650 + 4380 + HOLD_MS;
     private static final Duration A_WHILE = Duration.ofSeconds(20);
 
     private final Set<Integer> instances = new TreeSet<>();
@@ -126,13 +128,31 @@ final class SilentHostTest {
     @SimulatedTest(nodes = 3, seeds = 3, totem = TOKEN)
     void shouldKeepTheTimersAndTheMarginWithoutSilence(final SimulatedCluster given) {
         start(given);
+        cluster.await(acquire(1, "wakes the ring"), A_WHILE);
+        faultAt = cluster.now();
+
+        expectLockToMoveAfterCut(TAKEOVER_MS);
+    }
+
+    /** The token rests at node 1, which passes it to node 2 after the cut. Node 2 must assume that node 3 got it. */
+    @SimulatedTest(nodes = 3, seeds = 5, totem = TOKEN)
+    void shouldCountFromTheNextPassOfARestingToken(final SimulatedCluster given) {
+        start(given);
+        cluster.await(acquire(1, "keeps the token"), A_WHILE);
+        faultAt = cluster.runFor(Duration.ofMillis(3000 + cluster.seed() * HOLD_MS / 5))
+                .now();
+
+        expectLockToMoveAfterCut(HOLD_MS + TAKEOVER_MS);
+    }
+
+    private void expectLockToMoveAfterCut(final long withinMs) {
         cluster.partition(nodes(1, 2)).runUntil(() -> !cluster.view(3).isQuorate(), A_WHILE);
         final long noticedMs = cluster.now().minus(faultAt).toMillis();
 
         assertThat(cluster.runFor(Duration.ofSeconds(2)).view(1).isQuorate()).isFalse();
         assertThat(healthy.isHeld()).as("while the ring is formed").isTrue();
         assertThat(msUntilRing(1, 2)).isGreaterThan(7300);
-        assertThat(msUntilLockMoves()).isBetween(noticedMs + 4380, 9000L);
+        assertThat(msUntilLockMoves()).isBetween(noticedMs + 4380, withinMs + 50);
         expectHealthyHoldersToHaveContinued();
     }
 
