@@ -82,12 +82,16 @@ final class CallBudgetsTest {
                 (after.datagrams - before.datagrams) / calls,
                 (after.syncs - before.syncs) / calls,
                 (after.messages - before.messages) / calls);
+        final long measured = calls;
         isCalling = false;
         cluster.runFor(SECOND);
 
         // The budgets are rounded: to tenths of a datagram, and to whole messages.
         assertThat(each.datagrams).as("datagrams of %s", each).isBetween(0.1, budget.datagrams + 0.05);
-        assertThat(each.syncs).as("syncs of %s", each).isLessThanOrEqualTo(budget.syncs);
+        // Each disk may have been syncing for an earlier call when the count began.
+        assertThat(after.syncs - before.syncs)
+                .as("syncs of %s", each)
+                .isLessThanOrEqualTo(budget.syncs == 0 ? 0 : budget.syncs * measured + cluster.all().size());
         assertThat(each.messages).as("messages of %s", each).isBetween(1.0, budget.messages + 0.5);
     }
 
