@@ -19,6 +19,7 @@ import io.totemic.benchmarks.maps.RaftMapCommand;
 import io.totemic.benchmarks.maps.TotemicMapCommand;
 import io.totemic.benchmarks.micro.CipherCommand;
 import io.totemic.benchmarks.micro.MicroCommand;
+import io.totemic.benchmarks.transfers.CompareTransfersCommand;
 import io.totemic.benchmarks.vqsim.VqsimCommand;
 import io.totemic.benchmarks.ways.WaysCommand;
 import io.totemic.daemon.CommandProvider;
@@ -53,6 +54,7 @@ public final class Bench implements CommandProvider {
                         new CompareCongestionCommand(),
                         new CompareManyCommand(),
                         new CompareMapsCommand(),
+                        new CompareTransfersCommand(),
                         new EverydayCommand(),
                         new FailoverCommand(),
                         new FootprintCommand(),
@@ -64,6 +66,7 @@ public final class Bench implements CommandProvider {
                         new MessagingCommand(),
                         new MicroCommand(),
                         new CipherCommand(),
+                        new PagesCommand(),
                         new RotationCommand(),
                         new ScaleCommand(),
                         new ThroughputCommand(),

@@ -80,6 +80,10 @@ abstract class LargeStateScenario extends Scenario {
         }
     }
 
+    final int port() {
+        return port;
+    }
+
     final ActorSystem<Void> start(final int node) {
         final ActorSystem<Void> system = LoopbackNodes.start(node, port, directory);
         systems.put(node, system);

@@ -13,10 +13,8 @@ import io.totemic.benchmarks.turns.Samples;
 import io.totemic.benchmarks.turns.Side;
 import io.totemic.benchmarks.turns.Turns;
 import io.totemic.systemtests.clients.KeeperRing;
-import io.totemic.systemtests.harness.Commands;
 import io.totemic.systemtests.harness.RingOptions;
 import io.totemic.systemtests.harness.Scenario;
-import io.totemic.systemtests.harness.ScenarioFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -118,10 +116,7 @@ public final class CompareClientsCommand extends Scenario {
     /** Totemic comes first. */
     private List<ClientEntrant> chosenSetups() throws InterruptedException {
         if (setups.stream().anyMatch(setup -> setup != Setup.TOTEMIC)) {
-            final Commands.Output version = Commands.run(List.of(etcd, "--version"), Path.of("/"));
-            ScenarioFailure.unless(
-                    version.status() == 0, "install Debian's etcd-server, or give --etcd an absolute path");
-            report().say("%s", version.text().lines().findFirst().orElse(etcd));
+            report().say("%s", EtcdServers.versionOf(etcd));
         }
         return setups.stream().sorted().map(this::entrantOf).toList();
     }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The Java client of etcd. All its locks share one lease, as those of a session do. */
-final class JetcdClient implements MeasuredClient {
+public final class JetcdClient implements MeasuredClient {
     private static final ByteSequence LOCK = ByteSequence.from("lock", UTF_8);
     private static final long LEASE_S = 3_600;
     private static final long TIMEOUT_S = 30;
@@ -40,7 +40,8 @@ final class JetcdClient implements MeasuredClient {
         this.usesLockService = usesLockService;
     }
 
-    private static Client connect(final List<String> servers) throws IOException {
+    /** For a process in the directory of the servers. */
+    public static Client connect(final List<String> servers) throws IOException {
         return Client.builder()
                 .endpoints(servers.toArray(String[]::new))
                 .authority("localhost")
@@ -49,7 +50,8 @@ final class JetcdClient implements MeasuredClient {
                 .build();
     }
 
-    static String leaderOf(final List<String> servers) throws IOException, InterruptedException {
+    /** Waits until one of the servers leads. */
+    public static String leaderOf(final List<String> servers) throws IOException, InterruptedException {
         final Deadline limit = Deadline.after(Duration.ofSeconds(TIMEOUT_S));
         try (Client client = connect(servers)) {
             while (!limit.isOver()) {
@@ -66,7 +68,8 @@ final class JetcdClient implements MeasuredClient {
         throw new ScenarioFailure("etcd has no leader");
     }
 
-    private static <T> T await(final CompletableFuture<T> call) {
+    /** The answer to a call. */
+    public static <T> T await(final CompletableFuture<T> call) {
         try {
             return call.get(TIMEOUT_S, TimeUnit.SECONDS);
         } catch (final ExecutionException | TimeoutException | InterruptedException e) {

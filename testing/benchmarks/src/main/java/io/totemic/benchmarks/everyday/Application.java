@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.everyday;
 
+import io.totemic.benchmarks.harness.Site;
 import io.totemic.systemtests.harness.Child;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /** A child of {@code bench everyday}: one node of a system, and the threads of its application. */
 public final class Application {
     private final Store store;
-    private final Store.Site site;
+    private final Site site;
 
     /** What the threads of one turn share. */
     private static final class Turn {
@@ -27,14 +28,14 @@ public final class Application {
         private volatile boolean isOver;
     }
 
-    private Application(final Store store, final Store.Site site) {
+    private Application(final Store store, final Site site) {
         this.store = store;
         this.site = site;
     }
 
     /** The arguments are the product, the node, the directory and the addresses of all nodes. */
     public static void main(final String[] arguments) throws Exception {
-        final Store.Site site = new Store.Site(
+        final Site site = new Site(
                 Integer.parseInt(arguments[1]), List.of(arguments).subList(3, arguments.length), Path.of(arguments[2]));
         try {
             final Application application =

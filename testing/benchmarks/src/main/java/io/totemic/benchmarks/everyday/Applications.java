@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.everyday;
 
+import io.totemic.benchmarks.harness.Site;
 import io.totemic.benchmarks.turns.Entrant;
 import io.totemic.benchmarks.turns.Network;
 import io.totemic.benchmarks.turns.Side;
@@ -13,10 +14,7 @@ import io.totemic.systemtests.harness.NodeProcess;
 import io.totemic.systemtests.harness.Report;
 import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,16 +27,7 @@ final class Applications extends Cluster implements Entrant {
     static final int NODES = 3;
 
     private static final int MTU_BYTES = 1500;
-    private static final int KEY_BYTES = 256;
     private static final long LIMIT_S = 120;
-
-    /** All else is as an application would find it, the collector too. */
-    private static final List<String> JVM_FLAGS = List.of(
-            "-Xms512m",
-            "-Xmx512m",
-            "-Djava.net.preferIPv4Stack=true",
-            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED");
 
     /** The result of a turn. */
     record Result(double perSecond, double slowestMs) {}
@@ -61,11 +50,7 @@ final class Applications extends Cluster implements Entrant {
     @Override
     public void start() throws IOException, InterruptedException {
         hosts = Network.DIRECT.open(setup.name, NODES, MTU_BYTES);
-        final byte[] key = new byte[KEY_BYTES];
-        new SecureRandom().nextBytes(key);
-        Files.setPosixFilePermissions(
-                Files.write(directory().resolve(TotemicStore.KEY_FILE), key),
-                PosixFilePermissions.fromString("rw-------"));
+        Site.createKey(directory());
         nodes(NODES).forEach(this::startNode);
         for (final NodeProcess node : processes()) {
             node.await("READY", 0, LIMIT_S);
@@ -78,7 +63,7 @@ final class Applications extends Cluster implements Entrant {
     public NodeProcess startNode(final int node) {
         final List<String> command = new ArrayList<>(hosts.in(node));
         command.add(System.getProperty("java.home") + "/bin/java");
-        command.addAll(JVM_FLAGS);
+        command.addAll(Site.JVM_FLAGS);
         command.addAll(setup.flags);
         command.add("-cp");
         command.add(

@@ -7,12 +7,10 @@ package io.totemic.benchmarks.everyday;
 import io.totemic.benchmarks.harness.Median;
 import io.totemic.benchmarks.turns.Figure;
 import io.totemic.benchmarks.turns.Samples;
-import io.totemic.systemtests.harness.Ratios;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** A table in Markdown: the rate of each system, and how the first compares with each other one. */
 final class EverydayTable {
@@ -38,15 +36,10 @@ final class EverydayTable {
                             Math.round(Median.of(samples.of(side), RATE.value()).middle()), THREE_DIGITS)
                     .toPlainString());
         }
-        samples.pairs().forEach(pairs -> cells.add(cell(pairs.ratios(RATE))));
+        samples.pairs().forEach(pairs -> cells.add(pairs.cell(RATE)));
         cells.add(String.valueOf(Math.round(
                 Median.of(samples.ours(), Applications.Result::slowestMs).greatest())));
         add(cells);
-    }
-
-    private static String cell(final Ratios ratios) {
-        final String median = String.format(Locale.ROOT, ratios.high() < 1 ? "**%.2f**" : "%.2f", ratios.median());
-        return String.format(Locale.ROOT, "%s (%.2f-%.2f)", median, ratios.low(), ratios.high());
     }
 
     private void add(final List<String> cells) {

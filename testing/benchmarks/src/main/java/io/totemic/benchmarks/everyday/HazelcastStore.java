@@ -12,6 +12,7 @@ import com.hazelcast.core.IExecutorService;
 import com.hazelcast.cp.CPSubsystem;
 import com.hazelcast.cp.IAtomicLong;
 import com.hazelcast.cp.ISemaphore;
+import io.totemic.benchmarks.harness.Site;
 import java.io.Serializable;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -4,6 +4,8 @@
  */
 package io.totemic.benchmarks.everyday;
 
+import io.totemic.benchmarks.harness.Site;
+
 /** The systems that the benchmark compares. */
 enum Product {
     TOTEMIC("Totemic"),
@@ -17,7 +19,7 @@ enum Product {
         this.title = title;
     }
 
-    Store open(final Store.Site site) throws Exception {
+    Store open(final Site site) throws Exception {
         return switch (this) {
             case TOTEMIC -> new TotemicStore(site, true);
             case IN_MEMORY -> new TotemicStore(site, false);

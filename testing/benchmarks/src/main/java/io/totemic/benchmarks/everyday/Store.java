@@ -4,11 +4,6 @@
  */
 package io.totemic.benchmarks.everyday;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-
 /** One node of a system, as the threads of its application use it. Each call blocks until it is confirmed. */
 interface Store {
     int MAPS = 48;
@@ -19,17 +14,6 @@ interface Store {
     @FunctionalInterface
     interface Guarded {
         void run() throws Exception;
-    }
-
-    /** Where a node runs. {@code node} counts from 1, and {@code directory} is common to all nodes. */
-    record Site(int node, List<String> addresses, Path directory) {
-        String address() {
-            return addresses.get(node - 1);
-        }
-
-        Path stateDirectory() throws IOException {
-            return Files.createDirectories(directory.resolve("state-" + node));
-        }
     }
 
     void underLock(String key, Guarded work) throws Exception;

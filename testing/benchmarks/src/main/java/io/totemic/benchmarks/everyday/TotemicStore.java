@@ -4,6 +4,7 @@
  */
 package io.totemic.benchmarks.everyday;
 
+import io.totemic.benchmarks.harness.Site;
 import io.totemic.embedded.EmbeddedNode;
 import io.totemic.map.MapSettings;
 import io.totemic.map.ReplicatedMap;
@@ -22,8 +23,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** An embedded node with the settings of the builder, which encrypts. */
 final class TotemicStore implements Store {
-    static final String KEY_FILE = "authkey";
-
     /** This class also runs on the jars of the previous release, as a baseline. */
     @MixedWith(Level.V0_6)
     private static final boolean HAS_ADD = Stream.of(ReplicatedMap.class.getMethods())
@@ -34,12 +33,7 @@ final class TotemicStore implements Store {
     private final ReplicatedMap<String, Long> counters;
 
     TotemicStore(final Site site, final boolean isDurable) throws IOException {
-        node = EmbeddedNode.builder("everyday")
-                .peers(site.addresses().toArray(String[]::new))
-                .self(site.address())
-                .keyFile(site.directory().resolve(KEY_FILE))
-                .stateDirectory(site.stateDirectory())
-                .start();
+        node = site.totemic("everyday").start();
         final List<ReplicatedMap<String, Long>> opened = IntStream.range(0, MAPS)
                 .mapToObj(map -> isDurable
                         ? node.map("m" + map, String.class, Long.class)

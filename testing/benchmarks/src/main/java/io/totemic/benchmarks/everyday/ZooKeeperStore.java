@@ -4,48 +4,21 @@
  */
 package io.totemic.benchmarks.everyday;
 
+import io.totemic.benchmarks.harness.Site;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Properties;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.atomic.DistributedAtomicLong;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.server.embedded.ZooKeeperServerEmbedded;
 
 /** A server of ZooKeeper that syncs each write, and a client of Curator in the same JVM. Nothing is encrypted. */
 final class ZooKeeperStore implements Store {
-    private static final int CLIENT_PORT = 2181;
-
     private final CuratorFramework client;
 
     ZooKeeperStore(final Site site) throws Exception {
-        final Path data = Files.createDirectories(site.stateDirectory().resolve("data"));
-        Files.writeString(data.resolve("myid"), String.valueOf(site.node()));
-        final Properties config = new Properties();
-        config.setProperty("clientPort", String.valueOf(CLIENT_PORT));
-        config.setProperty("initLimit", "10");
-        config.setProperty("syncLimit", "5");
-        config.setProperty("admin.enableServer", "false");
-        for (int node = 1; node <= site.addresses().size(); node++) {
-            config.setProperty("server." + node, site.addresses().get(node - 1) + ":2888:3888");
-        }
-        ZooKeeperServerEmbedded.builder()
-                .baseDir(site.stateDirectory())
-                .configuration(config)
-                .build()
-                .start();
-        client = CuratorFrameworkFactory.builder()
-                .connectString(site.address() + ":" + CLIENT_PORT)
-                .ensembleTracker(false)
-                .retryPolicy(new ExponentialBackoffRetry(100, 5))
-                .build();
-        client.start();
-        client.blockUntilConnected();
+        client = site.startZooKeeper();
     }
 
     private static String pathOf(final int map, final String key) {

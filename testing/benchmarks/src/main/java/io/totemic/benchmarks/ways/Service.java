@@ -9,11 +9,17 @@ enum Service {
     MAP("a put"),
     LOCK("a free lock"),
     QUEUE("a job, put and handled"),
-    TOPIC("an event, published and heard");
+    TOPIC("an event, published and heard"),
+    TRANSFER("a transfer");
 
     final String label;
 
     Service(final String label) {
         this.label = label;
+    }
+
+    /** Whether the call is measured with values of each size. */
+    boolean hasSizes() {
+        return this != LOCK && this != TRANSFER;
     }
 }

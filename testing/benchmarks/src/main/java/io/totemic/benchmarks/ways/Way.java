@@ -19,6 +19,10 @@ enum Way {
     }
 
     boolean offers(final Service service) {
-        return this != COMMAND || service == Service.MAP || service == Service.LOCK;
+        return switch (this) {
+            case NODE, ACTOR, CLIENT -> true;
+            case PYTHON -> service != Service.TRANSFER;
+            case COMMAND -> service == Service.MAP || service == Service.LOCK;
+        };
     }
 }

@@ -26,7 +26,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows which service is slow through which way in. It has no peer. */
-@Command(name = "ways", description = "Maps, locks, queues and topics from a node, an actor, clients and the command.")
+@Command(
+        name = "ways",
+        description = "Maps, locks, queues, topics and transactions from a node, an actor, clients and the command.")
 public final class WaysCommand extends Scenario {
 
     private static final int PORTS_APART = 20;
@@ -96,7 +98,7 @@ public final class WaysCommand extends Scenario {
 
     private List<Load> loads() {
         return services.stream()
-                .flatMap(service -> (service == Service.LOCK ? Stream.of(0) : sizes.stream())
+                .flatMap(service -> (service.hasSizes() ? sizes.stream() : Stream.of(0))
                         .flatMap(bytes ->
                                 Stream.of(1, Load.CALLERS_MAX).map(callers -> new Load(service, bytes, callers))))
                 .toList();
@@ -106,7 +108,7 @@ public final class WaysCommand extends Scenario {
         for (int round = 0; round < warmUpRounds; round++) {
             for (final Load load : loads()) {
                 for (final Way way : ways) {
-                    if (way != Way.COMMAND) {
+                    if (way != Way.COMMAND && way.offers(load.service())) {
                         takeTurn(way, load);
                     }
                 }
