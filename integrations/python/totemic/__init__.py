@@ -25,7 +25,9 @@ from ._errors import (
 from ._locks import Leader, Lock
 from ._maps import Map
 from ._queues import DeadJob, JobCounts, Queue
+from ._stores import Store
 from ._topics import Event, Subscription, Topic
+from ._transactions import Transaction
 from ._values import Entry, Int32, JsonInteger, JsonString, Stored
 from ._watches import Watch
 
@@ -50,10 +52,12 @@ __all__ = [
     "NotDoneError",
     "Queue",
     "RejectJobError",
+    "Store",
     "Stored",
     "Subscription",
     "Topic",
     "TotemicError",
+    "Transaction",
     "UnknownOutcomeError",
     "Watch",
 ]

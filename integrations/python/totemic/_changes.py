@@ -18,7 +18,7 @@ def _lifetime(ttl: float | None) -> Json:
 
 @dataclass(frozen=True)
 class Change:
-    """One part of `Map.write`. Make it with `put`, `remove`, `touch` or `check`."""
+    """One part of `Map.write`. Make it with `put`, `remove`, `remove_prefix`, `touch` or `check`."""
 
     key: object
     _fields: Json = field(hash=False)
@@ -36,6 +36,12 @@ class Change:
         return Change(key, {"action": "REMOVE"})
 
     @staticmethod
+    def remove_prefix(prefix: str) -> Change:
+        """Removes all entries whose keys are strings with this prefix. It takes no condition."""
+        require(isinstance(prefix, str), "prefix", prefix, "a str")
+        return Change(prefix, {"action": "REMOVE_PREFIX"})
+
+    @staticmethod
     def touch(key: object, ttl: float | None) -> Change:
         """Sets only the lifetime. With None, the entry stays until it is removed."""
         return Change(key, {"action": "TOUCH", **_lifetime(ttl)})
@@ -48,6 +54,8 @@ class Change:
     def expecting(self, expected: Entry | None) -> Change:
         """The same change, on condition that the entry is still `expected`. None expects no entry."""
         require(expected is None or hasattr(expected, "version"), "expected", expected, "an Entry from entry(key)")
+        if self._is_of_prefix():
+            raise ValueError(f"the removal of the prefix {self.key!r} takes no condition: add a Change.check")
         if "ifExists" in self._fields or "ifVersion" in self._fields:
             raise ValueError(f"the change of {self.key!r} has a condition already: give it only one")
         return self._with({"ifExists": False} if expected is None else {"ifVersion": expected.version})
@@ -55,5 +63,5 @@ class Change:
     def _with(self, condition: Json) -> Change:
         return Change(self.key, {**self._fields, **condition})
 
-    def _to_wire(self) -> Json:
-        return {"key": to_wire(self.key), **self._fields}
+    def _is_of_prefix(self) -> bool:
+        return self._fields.get("action") == "REMOVE_PREFIX"

@@ -26,6 +26,7 @@ from ._maps import Map
 from ._queues import Queue
 from ._search import NODES_OF_A_SERVER
 from ._session import Place, Session
+from ._stores import Store
 from ._topics import Topic
 
 _TOKEN = re.compile(r"[A-Za-z0-9._~+/=-]{16,1024}")
@@ -145,6 +146,10 @@ class Client:
     def map(self, name: str) -> Map:
         """Keepers create the map at its first use."""
         return Map(self._context, "map", name)
+
+    def store(self, name: str) -> Store:
+        """Holds maps that one transaction can span. Keepers create it at its first use."""
+        return Store(self._context, name)
 
     def queue(self, name: str) -> Queue:
         """Keepers create the queue at its first use."""

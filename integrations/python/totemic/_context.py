@@ -8,7 +8,7 @@ import threading
 
 from ._attachment import Attachment
 from ._claims import LockClaim, Term
-from ._lines import Lines
+from ._lines import Lines, Precedence
 from ._turns import Turn
 from ._writes import Writes
 
@@ -25,6 +25,7 @@ class Context:
         self.writes = Writes(attachment)
         self.lines = Lines()
         self._turns: dict[str, Turn] = {}
+        self._precedences: dict[str, Precedence] = {}
 
     def resolve(self, name: str) -> str:
         """A name that has the prefix already stays as it is, and ../common/rates means common/rates."""
@@ -53,6 +54,9 @@ class Context:
 
     def await_term(self, lock: LockClaim) -> bool:
         return self.writes.await_term(lock, self.timeout)
+
+    def precedence_of(self, state: str) -> Precedence:
+        return self._precedences.get(state) or self._precedences.setdefault(state, Precedence())
 
     def turn_of(self, state: str) -> Turn:
         self.attachment.check_process()

@@ -28,12 +28,21 @@ class UnknownOutcomeError(TotemicError):
 
 
 class ConditionError(NotDoneError):
-    """An entry is not as the write has demanded. `current` is the entry under `key`, or None if there is none."""
+    """An entry is not as the write has demanded. `current` is the entry under `key`, or None if there is none.
 
-    def __init__(self, current: Entry | None, key: object = None) -> None:
-        super().__init__("the condition of the write does not hold", "REFUSED", "UNMET")
+    `index` is the position of the first change whose condition does not hold.
+    """
+
+    def __init__(self, current: Entry | None, key: object = None, index: int = 0) -> None:
+        found = "there is no entry" if current is None else f"the entry has the version {current.version}"
+        super().__init__(f"the condition of the write on the key {key!r} does not hold: {found}", "REFUSED", "UNMET")
         self.current = current
         self.key = key
+        self.index = index
+
+    def __reduce__(self) -> tuple[object, ...]:
+        """A pool of processes makes the error anew from its arguments."""
+        return type(self), (self.current, self.key, self.index)
 
 
 class BusyError(NotDoneError):

@@ -4,26 +4,25 @@
 
 from __future__ import annotations
 
-import contextlib
 import copy
-import json
-import math
-from collections.abc import Iterator, Sequence
-from typing import Any, Callable
+from collections.abc import Iterable, Sequence
+from typing import Any, Callable, TypeVar, overload
 
 from ._base import Json, now, require
 from ._changes import Change
-from ._errors import ConditionError, LockLostError, NotDoneError, TotemicError, UnknownOutcomeError
+from ._errors import ConditionError, LockLostError, NotDoneError, UnknownOutcomeError
+from ._excerpts import Page, name_of
+from ._lines import Line
 from ._locks import Lock
+from ._rounds import Rounds, RoundsAtKey
 from ._states import State
+from ._transactions import Transaction, joined
 from ._values import Entry, entry_of, from_wire, to_wire
 from ._watches import NO_VERSION, Watch
 from ._writes import Write
 
-# A turn delays other writers, so one lost attempt is not enough for it.
-_LOSSES_UNTIL_TURN = 2
-_TURN_MAX = 5.0
-_SLOW_FUNCTION = 0.02
+_Result = TypeVar("_Result")
+_Key = TypeVar("_Key")
 # Stands for no condition, because None expects that there is no entry.
 _ANY_ENTRY = Entry(None, "")
 
@@ -36,36 +35,96 @@ def _keeping_lifetime(change: Json) -> Json:
     return {**change, "action": "PUT_KEEPING_LIFETIME"}
 
 
-class Map(State):
-    """A map of the cluster. Keys are str, int, bool, bytes or UUID."""
+def _refuse_in_transaction(is_given: bool, name: str) -> None:
+    if is_given:
+        raise ValueError(f"give either {name} or tx: a transaction depends on all that it reads, and on its term")
 
-    def get(self, key: object) -> Any:
+
+class Map(State):
+    """A map of the cluster. Keys are str, int, bool, bytes or UUID. A call with `tx` is part of that transaction."""
+
+    def transact(self, function: Callable[[Transaction], _Result]) -> _Result:
+        """Makes all changes of the function as if nobody else used the map meanwhile, or none. Returns its result.
+
+        The function must pass its argument as `tx` to each call of a map, a queue or a topic. It is called again if
+        others change what it has read, so it should have no side effects. If it raises, nothing is written.
+        """
+        require(callable(function), "function", function, "a function")
+        with self._calling() as call:
+            return Rounds(self, call, Line()).run(function)[0]
+
+    def get(self, key: object, *, tx: Transaction | None = None) -> Any:
         """The value, or None if there is no entry."""
-        entry = self.entry(key)
+        entry = self.entry(key, tx=tx)
         return None if entry is None else entry.value
 
-    def entry(self, key: object) -> Entry | None:
-        """The value with its version, as the latest write has left them."""
-        return entry_of(next(iter(self._read("get", {"key": to_wire(key)})["entries"]), None))
+    def get_all(self, keys: Iterable[_Key], *, tx: Transaction | None = None) -> dict[_Key, Any]:
+        """The values of those keys that have an entry, all at one moment."""
+        require(not isinstance(keys, (str, bytes)), "keys", keys, "a collection of keys")
+        given = list(keys)
+        names = [name_of(self._stored_key(key)) for key in given]
+        if tx is None:
+            found = Rounds(self, Write(self._path, self._settle, self._deadline()), Line()).read(names)
+        else:
+            found = joined(tx, self)._find(names)
+        return {key: from_wire(entry["value"]) for key, entry in zip(given, found) if entry is not None}
 
-    def size(self, prefix: str | None = None) -> int:
+    def entry(self, key: object, *, tx: Transaction | None = None) -> Entry | None:
+        """The value with its version, as the latest write has left them. What `tx` has put has an empty version."""
+        if tx is not None:
+            return entry_of(joined(tx, self)._find([name_of(self._stored_key(key))])[0])
+        return entry_of(next(iter(self._read("get", {"key": to_wire(self._stored_key(key))})["entries"]), None))
+
+    def size(self, prefix: str | None = None, *, tx: Transaction | None = None) -> int:
         """The number of entries, or of those whose keys are strings with this prefix."""
-        require(prefix is None or isinstance(prefix, str), "prefix", prefix, "a str")
+        prefix = self._stored_prefix(prefix)
+        if tx is not None:
+            return joined(tx, self)._count(prefix)
         return int(self._read("count", {} if prefix is None else {"prefix": prefix})["size"])
 
     def items(
-        self, prefix: str | None = None, *, after: object = None, limit: int | None = None
+        self,
+        prefix: str | None = None,
+        *,
+        after: object = None,
+        limit: int | None = None,
+        tx: Transaction | None = None,
     ) -> list[tuple[Any, Entry]]:
         """All entries at one moment, or those whose keys are strings with this prefix. Strings come in their order.
 
         For a page, give a `limit`, and the last key of the page before as `after`.
         """
-        require(prefix is None or after is None or isinstance(after, str), "after", after, "a str, like the prefix")
+        prefix, last = self._stored_prefix(prefix), None if after is None else self._stored_key(after)
+        require(prefix is None or last is None or isinstance(last, str), "after", after, "a str, like the prefix")
         require(limit is None or type(limit) is int, "limit", limit, "an int")
         if limit is not None and not 0 < limit < 2**31:
             raise ValueError(f"limit is {limit}, and must be at least 1 and below 2**31")
-        entries = self._scan(prefix, NO_VERSION, after, limit)["entries"][:limit]
-        return [(from_wire(each["key"]), Entry(from_wire(each["value"]), each["version"])) for each in entries]
+        if tx is None:
+            entries = self._scan(prefix, NO_VERSION, last, limit)["entries"][:limit]
+        elif prefix is None and (last, limit) != (None, None):
+            raise ValueError('a page in a transaction has only keys that are strings: give a prefix, such as ""')
+        else:
+            entries = joined(tx, self)._first(Page(prefix, last, limit))
+        return [
+            (self._given_key(from_wire(each["key"])), Entry(from_wire(each["value"]), each["version"]))
+            for each in entries
+        ]
+
+    @overload
+    def put(
+        self,
+        key: object,
+        value: object,
+        *,
+        ttl: float | None = None,
+        ephemeral: bool = False,
+        fence: Lock | None = None,
+    ) -> str: ...
+
+    @overload
+    def put(
+        self, key: object, value: object, *, ttl: float | None = None, ephemeral: bool = False, tx: Transaction
+    ) -> None: ...
 
     def put(
         self,
@@ -75,9 +134,17 @@ class Map(State):
         ttl: float | None = None,
         ephemeral: bool = False,
         fence: Lock | None = None,
-    ) -> str:
-        """Returns the version of the entry. It ends after `ttl` seconds, or with the session if it is ephemeral."""
-        return self.write([Change.put(key, value, ttl=ttl, ephemeral=ephemeral)], fence=fence)
+        tx: Transaction | None = None,
+    ) -> str | None:
+        """Returns the version of the entry. It ends after `ttl` seconds, or with the session if it is ephemeral.
+
+        With `tx`, the entry keeps its lifetime unless it is given another, and None is returned.
+        """
+        if tx is None:
+            return self.write([Change.put(key, value, ttl=ttl, ephemeral=ephemeral)], fence=fence)
+        _refuse_in_transaction(fence is not None, "fence")
+        self._stage(tx, Change.put(key, value, ttl=ttl, ephemeral=ephemeral, keep_ttl=ttl is None and not ephemeral))
+        return None
 
     def replace(
         self,
@@ -100,12 +167,12 @@ class Map(State):
         for each in changes:
             require(isinstance(each, Change), "each change", each, "a Change, such as Change.put(key, value)")
         require(fence is None or isinstance(fence, Lock), "fence", fence, "the Lock itself")
-        fields: Json = {"changes": [_keeping_lifetime(each._to_wire()) for each in changes]}
+        fields: Json = {"changes": [_keeping_lifetime(self._to_wire(each)) for each in changes]}
         if fence is not None:
             fields["fence"] = {"name": fence.name, "token": fence.token}
         answer = self._write("write", fields)
         if answer["answer"] == "unmet":
-            raise ConditionError(entry_of(answer.get("current")), changes[answer["change"]].key)
+            raise ConditionError(entry_of(answer.get("current")), changes[answer["change"]].key, answer["change"])
         if answer["answer"] == "stale-token":
             raise LockLostError(f"map {self.name} has seen a later holder of the lock, so nothing was written")
         return str(answer["version"])
@@ -117,7 +184,7 @@ class Map(State):
         """
         require(type(delta) is int, "delta", delta, "an int")
         change = Change.put(key, delta, ttl=ttl)._with({"action": "ADD"})
-        answer = self._write("write", {"changes": [change._to_wire()], "returnFormer": True})
+        answer = self._write("write", {"changes": [self._to_wire(change)], "returnFormer": True})
         if answer["answer"] == "unmet":
             raise NotDoneError("the entry is no whole number, or the sum does not fit into 64 bits", "REFUSED")
         if not answer["formerKnown"]:
@@ -139,60 +206,53 @@ class Map(State):
         If others write the entry meanwhile, the function is called again, so it should have no side effects.
         The entry keeps its lifetime, unless `ttl` gives it another. With `keep_ttl`, `ttl` counts only for a new entry.
         """
-        self._attachment.check_process()
-        deadline = self._deadline()
-        name = (self._path, json.dumps(to_wire(key)))
-        with self._context.lines.wait_in(name, deadline) as line, contextlib.ExitStack() as turn:
+        name = name_of(self._stored_key(key))
+
+        def replace(tx: Transaction) -> tuple[object]:
+            current = self.entry(key, tx=tx)
+            value = function(copy.deepcopy(default) if current is None else current.value)
+            self._stage(tx, Change.put(key, value, ttl=ttl, keep_ttl=keep_ttl or ttl is None))
+            return (value,)
+
+        with self._calling() as call, self._context.lines.wait_in((self._path, name), call.deadline) as line:
             if line is None:
                 raise NotDoneError("the earlier functions on this key have not ended within the timeout")
-            current = self.entry(key)
-            losses, turn_end = 0, -math.inf
-            while now() < deadline:
-                # Each of many slow functions would waste two attempts before it asks for a turn.
-                needs_turn = losses >= _LOSSES_UNTIL_TURN or line.function_time > _SLOW_FUNCTION
-                if needs_turn and now() >= turn_end:
-                    turn.close()
-                    length = min(1 + 3 * line.function_time, _TURN_MAX)
-                    current = turn.enter_context(self._reserved(key, length, deadline))
-                    turn_end = now() + length
-                began = now()
-                value = function(copy.deepcopy(default) if current is None else current.value)
-                if needs_turn or losses + 1 == _LOSSES_UNTIL_TURN:
-                    line.function_time = now() - began
-                if now() >= deadline:
-                    break
-                try:
-                    change = Change.put(key, value, ttl=ttl, keep_ttl=keep_ttl).expecting(current)
-                    return Entry(value, self.write([change]))
-                except ConditionError as unmet:
-                    current, losses = unmet.current, losses + 1
-        raise NotDoneError(f"the timeout is over, after {losses} attempts that others have overtaken")
+            (value,), version = RoundsAtKey(self, call, line, name).run(replace)
+            return Entry(value, version)
 
-    @contextlib.contextmanager
-    def _reserved(self, key: object, turn: float, deadline: float) -> Iterator[Entry | None]:
-        """Yields the entry when its other writers give way, or without that after half of the time that is left."""
-        halfway = (now() + deadline) / 2
-        # A session has one reservation in a map.
-        with self._context.lines.wait_in(self._path, halfway) as line:
-            place, found = self._attachment.place, None
-            if line and place:
-                fields = {"map": self.name, "key": to_wire(key), "turnMs": round(turn * 1000)}
-                with contextlib.suppress(NotDoneError):
-                    found = self._attachment.ask("reserve", fields, halfway, place.session)
-            try:
-                yield self.entry(key) if found is None else entry_of(next(iter(found["entries"]), None))
-            except Exception:
-                # Any write to the key ends the turn.
-                with contextlib.suppress(TotemicError):
-                    self.write([Change(key, {"action": "CHECK"})])
-                raise
+    @overload
+    def remove(self, key: object, *, expected: Entry | None = _ANY_ENTRY, fence: Lock | None = None) -> bool: ...
 
-    def remove(self, key: object, *, expected: Entry | None = _ANY_ENTRY, fence: Lock | None = None) -> bool:
-        """Returns whether there was an entry. `expected` is a condition, as in `replace`."""
+    @overload
+    def remove(self, key: object, *, tx: Transaction) -> None: ...
+
+    def remove(
+        self,
+        key: object,
+        *,
+        expected: Entry | None = _ANY_ENTRY,
+        fence: Lock | None = None,
+        tx: Transaction | None = None,
+    ) -> bool | None:
+        """Returns whether there was an entry, or None with `tx`. `expected` is a condition, as in `replace`."""
+        if tx is not None:
+            _refuse_in_transaction(fence is not None, "fence")
+            _refuse_in_transaction(expected is not _ANY_ENTRY, "expected")
+            self._stage(tx, Change.remove(key))
+            return None
         if expected is _ANY_ENTRY:
             return self._change_if_present(Change.remove(key), fence)
         self.write([Change.remove(key).expecting(expected)], fence=fence)
         return expected is not None
+
+    def remove_prefix(self, prefix: str, *, fence: Lock | None = None, tx: Transaction | None = None) -> None:
+        """Removes all entries whose keys are strings with this prefix, in one step."""
+        removal = Change.remove_prefix(prefix)
+        if tx is None:
+            self.write([removal], fence=fence)
+        else:
+            _refuse_in_transaction(fence is not None, "fence")
+            joined(tx, self)._remove_prefix(self._to_wire(removal)["key"])
 
     def touch(self, key: object, ttl: float | None, *, fence: Lock | None = None) -> bool:
         """Lets the entry end `ttl` seconds from now, or never with None. Returns whether there is one."""
@@ -211,7 +271,29 @@ class Map(State):
 
     def watch(self, prefix: str | None = None) -> Watch:
         """Follows all entries, or those whose keys are strings with this prefix."""
-        return Watch(self, prefix, self._scan)
+        return Watch(self, self._stored_prefix(prefix), self._scan, self._given_key)
+
+    def _stored_key(self, key: object) -> Any:
+        """A map of a store has other keys in the cluster than in the application."""
+        return key
+
+    def _stored_prefix(self, prefix: str | None) -> str | None:
+        require(prefix is None or isinstance(prefix, str), "prefix", prefix, "a str")
+        return prefix
+
+    def _given_key(self, stored: Any) -> Any:
+        return stored
+
+    def _to_wire(self, change: Change) -> Json:
+        key = self._stored_prefix(str(change.key)) if change._is_of_prefix() else self._stored_key(change.key)
+        return {"key": to_wire(key), **change._fields}
+
+    def _stage(self, tx: Transaction, change: Change) -> None:
+        joined(tx, self)._change(name_of(self._stored_key(change.key)), {"action": "PUT", **self._to_wire(change)})
+
+    def _make(self, write: Write, name: str, fields: Json) -> Json:
+        with self._context.precedence_of(self._path).writing(fields["changes"], write.deadline):
+            return super()._make(write, name, fields)
 
     def _settle(self, astray: Write, write: Write) -> None:
         self._make(write, "write", {"changes": []})

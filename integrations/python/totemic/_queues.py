@@ -9,12 +9,13 @@ import math
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, Callable
+from typing import Any, Callable, overload
 from uuid import uuid4
 
 from ._base import Json, require
 from ._consumers import NOT_RUN, Consumer, Job
 from ._states import State
+from ._transactions import Transaction, joined
 from ._values import from_wire, to_wire
 from ._writes import Write
 
@@ -48,6 +49,7 @@ class DeadJob:
 class Queue(State):
     """A queue of jobs. Each job is run at least once, and again only if an attempt fails or is lost."""
 
+    @overload
     def put(
         self,
         value: object,
@@ -56,10 +58,27 @@ class Queue(State):
         delay: float = 0,
         at: datetime | None = None,
         replace: bool = False,
-    ) -> bool:
+    ) -> bool: ...
+
+    @overload
+    def put(
+        self, value: object, *, id: str | None = None, delay: float = 0, at: datetime | None = None, tx: Transaction
+    ) -> None: ...
+
+    def put(
+        self,
+        value: object,
+        *,
+        id: str | None = None,
+        delay: float = 0,
+        at: datetime | None = None,
+        replace: bool = False,
+        tx: Transaction | None = None,
+    ) -> bool | None:
         """Adds a job, which is due after `delay` seconds, or `at` a time. Returns False if a job with this id exists.
 
         A dead job gives way. With `replace`, the job also takes the place of one that waits, or follows one that runs.
+        With `tx`, the job is added a moment after the commit, and None is returned.
         """
         fields = {"value": to_wire(value), "delaySeconds": math.ceil(delay)}
         if id is not None:
@@ -67,6 +86,11 @@ class Queue(State):
         if at is not None:
             require(hasattr(at, "timestamp"), "at", at, "a datetime")
             fields["atMs"] = math.ceil(at.timestamp() * 1000)
+        if tx is not None:
+            if replace:
+                raise ValueError("a job of a transaction cannot replace another: give either replace or tx")
+            joined(tx, self)._send(self, fields)
+            return None
         if replace:
             fields["replace"] = True
         return bool(self._write("put-job", fields)["accepted"])

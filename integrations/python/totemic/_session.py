@@ -13,7 +13,7 @@ from ._base import CALL_MAX, OVERDUE, Json, now
 from ._claims import JobClaim, LockClaim
 from ._http import Server
 from ._sharing import SHARED_WAIT_MS, SharedCalls
-from ._versions import knows_bare_names
+from ._versions import knows_bare_names, refusal_of
 
 
 @dataclass(eq=False)
@@ -113,6 +113,8 @@ class Place:
         def together(calls: list[Json]) -> Json:
             return self.post_batch([{"call": name, **each} for each in calls], wait)
 
+        if refused := refusal_of(self.version, name, fields):
+            return refused
         is_short = name in ("acquire", "release", "end-job") and fields.get("waitMs", 0) <= SHARED_WAIT_MS
         if not is_short or threading.current_thread() is threading.main_thread():
             return alone(fields)
@@ -120,4 +122,6 @@ class Place:
 
     def post_batch(self, calls: list[Json], wait: float = CALL_MAX) -> Json:
         """The answer has one for each call under `answers`, unless it refuses the whole batch."""
+        if refused := next(filter(None, (refusal_of(self.version, each["call"], each) for each in calls)), None):
+            return refused
         return self.server.post(self.node, "batch", {"calls": calls}, wait + OVERDUE)

@@ -4,15 +4,27 @@
 
 from __future__ import annotations
 
+import contextlib
 import threading
+from collections.abc import Iterator
+from typing import Callable
 
 from ._attachment import Attachment
 from ._base import OVERDUE, Json, now
 from ._context import Context
 from ._errors import NotDoneError, UnknownOutcomeError, checked, is_passing, reason_of
 from ._known import LACKING
+from ._session import Session
 from ._turns import Entry, Turn, is_done
 from ._writes import Request, Write
+
+
+class _Running(threading.local):
+    # Set while the thread is in the function of a transaction, which it ends with this error.
+    fail: Callable[[Exception], object] | None = None
+
+
+RUNNING = _Running()
 
 
 class State:
@@ -69,13 +81,27 @@ class State:
         self._on_exists()
 
     def _deadline(self) -> float:
+        """Each call begins with this, unless it is part of a transaction."""
+        if RUNNING.fail:
+            RUNNING.fail(
+                RuntimeError(
+                    f"the function of a transaction has made a call to {self._path} without tx. That call would be no"
+                    " part of the transaction, and might be repeated: pass tx=tx, or make the call outside"
+                )
+            )
         return now() + self._context.timeout
 
     def _ask(self, name: str, fields: Json) -> Json:
         return self._attachment.ask(name, fields, self._deadline(), state=self._path)
 
-    def _read(self, name: str, fields: Json) -> Json:
-        answer = self._ask(name, {self._kind: self.name, "create": self._may_create(), **fields})
+    def _attach(self, deadline: float) -> tuple[Session, object]:
+        attachment = self._attachment.attach(self._path, self._may_create(), deadline)
+        self._on_exists()
+        return attachment
+
+    def _read(self, name: str, fields: Json, deadline: float | None = None, session: Session | None = None) -> Json:
+        fields = {self._kind: self.name, "create": self._may_create(), **fields}
+        answer = self._attachment.ask(name, fields, deadline or self._deadline(), session, self._path)
         self._on_exists()
         return answer
 
@@ -86,19 +112,26 @@ class State:
         """
         raise NotImplementedError
 
-    def _write(self, name: str, fields: Json) -> Json:
-        context = self._context
-        self._attachment.check_process()
-        if "fence" in fields and (bare_name := context.bare_name_of(fields["fence"]["name"])):
+    def _write(self, name: str, fields: Json, within: Write | None = None) -> Json:
+        if "fence" in fields and (bare_name := self._context.bare_name_of(fields["fence"]["name"])):
             # Java of release 0.6 may have stored the fence of this lock under that name.
             fields = {**fields, "fence": {**fields["fence"], "bareName": bare_name}}
-        write = Write(self._path, self._settle, self._deadline())
+        with self._calling(within) as write:
+            return self._make(write, name, fields)
+
+    @contextlib.contextmanager
+    def _calling(self, within: Write | None = None) -> Iterator[Write]:
+        """The present terms wait for this call. As part of a longer call, it has the deadline and terms of that too."""
+        context = self._context
+        self._attachment.check_process()
+        write = Write(self._path, self._settle, within.deadline if within else self._deadline())
         try:
             # No release may come between the look at the locks and the note of the write.
             with self._attachment.changed:
-                write.terms, write.locks = list(context.held), context.terms_of_thread()
+                write.terms = [*context.held, *(within.terms if within else [])]
+                write.locks = [*context.terms_of_thread(), *(within.locks if within else [])]
                 context.writes.begin(write)
-            return self._make(write, name, fields)
+            yield write
         finally:
             context.writes.end(write)
 
@@ -119,8 +152,7 @@ class State:
     def _enter(self, turn: Turn, write: Write, name: str, fields: Json) -> Entry | None:
         """None if the write repeats one that can no longer be made."""
         if write.repeats is None:
-            session, attached = self._attachment.attach(self._path, self._may_create(), write.deadline)
-            self._on_exists()
+            session, attached = self._attach(write.deadline)
             with turn.changed:
                 write.request = Request(name, fields, session, attached, next(self._attachment.numbers))
                 return turn.enter(write, write.request)

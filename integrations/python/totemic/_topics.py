@@ -5,11 +5,12 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, overload
 
 from ._base import Json, require
 from ._errors import checked, is_passing, reason_of
 from ._states import State
+from ._transactions import Transaction, joined
 from ._values import from_wire, to_wire
 from ._versions import keeps_omitted_limits
 from ._watches import Follower
@@ -29,9 +30,19 @@ class Event:
 class Topic(State):
     """A log of events, which all subscribers see in the same order."""
 
-    def publish(self, value: object, *, key: str = "") -> str:
-        """Returns the place of the event."""
-        return str(self._write("publish", {"key": key, "value": to_wire(value)})["place"])
+    @overload
+    def publish(self, value: object, *, key: str = "") -> str: ...
+
+    @overload
+    def publish(self, value: object, *, key: str = "", tx: Transaction) -> None: ...
+
+    def publish(self, value: object, *, key: str = "", tx: Transaction | None = None) -> str | None:
+        """Returns the place of the event. With `tx`, it follows a moment after the commit, and None is returned."""
+        fields = {"key": key, "value": to_wire(value)}
+        if tx is not None:
+            joined(tx, self)._send(self, fields)
+            return None
+        return str(self._write("publish", fields)["place"])
 
     def last_place(self) -> str:
         """A place after all events that have been published."""

@@ -35,6 +35,20 @@ def keeps_omitted_limits(version: int) -> bool:
     return version > _PREVIOUS
 
 
+# Mixed with 0.6: it has no transactions, and would only say that it does not know the call or a field.
+def refusal_of(version: int, name: str, call: Json) -> Json | None:
+    """None if a node of this version knows the call."""
+    if version > _PREVIOUS:
+        return None
+    if name == "read" or (name == "write" and call.keys() & {"ranges", "jobs", "events"}):
+        lacking = "has no transactions"
+    elif name == "write" and any(change.get("action") == "REMOVE_PREFIX" for change in call["changes"]):
+        lacking = "cannot remove a prefix"
+    else:
+        return None
+    return refusal("REFUSED", f"the node of this client runs release 0.6, which {lacking}: upgrade all nodes first")
+
+
 class OutdatedNodes:
     """A node tells its version only when it has taken a session. Without this, each search could lead to the same."""
 

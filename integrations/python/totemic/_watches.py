@@ -113,7 +113,10 @@ class Watch(Follower[tuple[Any, Optional[Entry]]]):
     read it, but any may close it.
     """
 
-    def __init__(self, watched: State, prefix: str | None, scan: Callable[[str | None, str], Json]) -> None:
+    def __init__(
+        self, watched: State, prefix: str | None, scan: Callable[[str | None, str], Json], shown: Callable[[Any], Any]
+    ) -> None:
+        self._shown = shown
         self._scan = scan
         self._prefix = prefix
         self._version = NO_VERSION
@@ -128,9 +131,9 @@ class Watch(Follower[tuple[Any, Optional[Entry]]]):
         removed = self._versions.keys() - written if found["whole"] else map(json.dumps, found.get("removed", []))
         for text in sorted(removed):
             if self._versions.pop(text, None):
-                self._news.append((from_wire(json.loads(text)), None))
+                self._news.append((self._shown(from_wire(json.loads(text))), None))
         for text, each in written.items():
             if self._versions.get(text) != each["version"]:
                 self._versions[text] = each["version"]
-                self._news.append((from_wire(each["key"]), entry_of(each)))
+                self._news.append((self._shown(from_wire(each["key"])), entry_of(each)))
         self._version = found["version"]
