@@ -50,6 +50,7 @@ final class LimitedTokensTest {
             "get",
             "count",
             "scan",
+            "read",
             "watch",
             "read-events",
             "last-place",
