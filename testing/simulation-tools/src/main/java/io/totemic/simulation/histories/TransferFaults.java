@@ -26,6 +26,8 @@ final class TransferFaults {
     private static final Duration TRANSFER_MAX = Duration.ofMinutes(3);
 
     /** Well below the time that 64 MiB take. */
+    private static final int FAULT_AFTER_MIN_MS = 100;
+
     private static final int FAULT_AFTER_MAX_MS = 5_000;
 
     private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofSeconds(4);
@@ -58,11 +60,7 @@ final class TransferFaults {
      * @param progress the count that must grow while the state is sent
      */
     void inject(final SortedMap<String, Long> counts, final String progress) {
-        cluster.restart(receiver).awaitOneRing();
-        cluster.runFor(Duration.ofMillis(100 + cluster.random().nextInt(FAULT_AFTER_MAX_MS)));
-        if (isServing(NodeId.of(receiver))) {
-            throw cluster.failure("the transfer was over before its fault", null);
-        }
+        runIntoTransfer(FAULT_AFTER_MAX_MS);
         final Kind kind = Kind.values()[Math.floorMod(cluster.seed(), Kind.values().length)];
         counts.put("faults of a transfer: " + kind, 1L);
         switch (kind) {
@@ -84,6 +82,18 @@ final class TransferFaults {
         counts.put(progress + " between that fault and the end of the transfer", during);
         if (during == 0) {
             throw cluster.failure("there were no " + progress + " during the transfer", null);
+        }
+    }
+
+    /** A transfer can be over before the moment that was drawn. Another one begins then, for an earlier moment. */
+    private void runIntoTransfer(final int withinMs) {
+        cluster.restart(receiver).awaitOneRing();
+        cluster.runFor(Duration.ofMillis(FAULT_AFTER_MIN_MS + cluster.random().nextInt(withinMs)));
+        if (isServing(NodeId.of(receiver))) {
+            if (withinMs < FAULT_AFTER_MAX_MS / 2) {
+                throw cluster.failure("the transfer was over before its fault", null);
+            }
+            runIntoTransfer(withinMs / 2);
         }
     }
 
