@@ -6,6 +6,7 @@ package io.totemic.map;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.Reply;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
@@ -33,6 +34,15 @@ public interface BlockingCall<K, V> {
 
     /** A read on which a change depends. A leased one could overtake an earlier write of the caller. */
     Snapshot<K, V> readInOrder();
+
+    /** The same, but the result may lack the entries whose keys do not begin with these bytes. */
+    default Snapshot<K, V> readAtLeast(final Bytes prefix) {
+        return readInOrder();
+    }
+
+    default int count(final Bytes prefix) {
+        return readInOrder().state().countStartingWith(prefix);
+    }
 
     MapResult write(EncodedWrites writes);
 

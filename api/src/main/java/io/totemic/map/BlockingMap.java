@@ -67,6 +67,7 @@ final class BlockingMap<K, V> extends AbstractMap<K, V> implements ConcurrentMap
 
     /** Begins a call that only reads. */
     BlockingCall<K, V> call() {
+        Transaction.requireNone();
         return fencing.get().apply(store.blocking(limit, Optional.empty()));
     }
 

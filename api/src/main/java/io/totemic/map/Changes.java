@@ -49,6 +49,20 @@ public final class Changes<K, V> {
                         .ifPresent(key -> note(key, entries.get(bytes))));
     }
 
+    private Changes(final boolean isWhole, final Place place, final EntryCodec<K, V> codec) {
+        this.isWhole = isWhole;
+        this.place = place;
+        this.codec = codec;
+    }
+
+    /** The same changes with other types. */
+    <L, W> Changes<L, W> as(final Function<K, L> keys, final EntryCodec<L, W> other) {
+        final Changes<L, W> changes = new Changes<>(isWhole, place, other);
+        written.forEach((key, stored) -> changes.written.put(keys.apply(key), stored));
+        removed.forEach(key -> changes.removed.add(keys.apply(key)));
+        return changes;
+    }
+
     private void note(final K key, final Stored stored) {
         if (stored == null) {
             removed.add(key);

@@ -9,11 +9,17 @@ import io.totemic.async.LockScope;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.Extras;
 import io.totemic.map.data.Fence;
+import io.totemic.map.data.RangeCondition;
+import io.totemic.map.data.Reach;
 import io.totemic.map.data.Stored;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Changes as they were at their call.
@@ -38,7 +44,10 @@ public record EncodedWrites(
         Fence fence,
         LockScope scope,
         int spareRevisions,
-        Rewrites rewrites) {
+        Rewrites rewrites,
+        Extras extras) {
+    public static final EncodedWrites NONE = new EncodedWrites(List.of(), List.of(), false, false);
+
     /** About the memory that a change needs beside its key and value. */
     private static final int CHANGE_BYTES = 128;
 
@@ -49,7 +58,17 @@ public record EncodedWrites(
             final boolean wantsFormer,
             final boolean hasChosenVersions,
             final long session) {
-        this(changes, keys, wantsFormer, hasChosenVersions, session, null, LockScope.NONE, 0, Rewrites.NONE);
+        this(
+                changes,
+                keys,
+                wantsFormer,
+                hasChosenVersions,
+                session,
+                null,
+                LockScope.NONE,
+                0,
+                Rewrites.NONE,
+                Extras.NONE);
     }
 
     EncodedWrites(
@@ -66,30 +85,73 @@ public record EncodedWrites(
 
     EncodedWrites wantingFormer() {
         return new EncodedWrites(
-                changes, keys, true, hasChosenVersions, session, fence, scope, spareRevisions, rewrites);
+                changes, keys, true, hasChosenVersions, session, fence, scope, spareRevisions, rewrites, extras);
     }
 
     /** The same changes with this fence, or without one if that is null. */
     public EncodedWrites fencedBy(final Fence other) {
         return new EncodedWrites(
-                changes, keys, wantsFormer, hasChosenVersions, session, other, scope, spareRevisions, rewrites);
+                changes, keys, wantsFormer, hasChosenVersions, session, other, scope, spareRevisions, rewrites, extras);
     }
 
     public EncodedWrites under(final LockScope locks) {
         return locks.holdings().isEmpty()
                 ? this
                 : new EncodedWrites(
-                        changes, keys, wantsFormer, hasChosenVersions, session, fence, locks, spareRevisions, rewrites);
+                        changes,
+                        keys,
+                        wantsFormer,
+                        hasChosenVersions,
+                        session,
+                        fence,
+                        locks,
+                        spareRevisions,
+                        rewrites,
+                        extras);
     }
 
     public EncodedWrites sparing(final int revisions) {
         return new EncodedWrites(
-                changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, revisions, rewrites);
+                changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, revisions, rewrites, extras);
     }
 
     EncodedWrites with(final List<Change> others, final Rewrites open) {
         return new EncodedWrites(
-                others, keys, wantsFormer, hasChosenVersions, session, fence, scope, spareRevisions, open);
+                others, keys, wantsFormer, hasChosenVersions, session, fence, scope, spareRevisions, open, extras);
+    }
+
+    public EncodedWrites with(final Extras others) {
+        return new EncodedWrites(
+                changes, keys, wantsFormer, hasChosenVersions, session, fence, scope, spareRevisions, rewrites, others);
+    }
+
+    /** A write with the conditions of this one, which changes nothing. */
+    public EncodedWrites onlyConditions() {
+        final List<Change> checks = changes.stream()
+                .map(change -> Change.of(change.key(), change.condition(), Change.Action.CHECK, null))
+                .toList();
+        return new EncodedWrites(checks, keys, false, false).with(new Extras(extras.ranges(), List.of()));
+    }
+
+    /** The keys that this write changes. */
+    public Reach changed() {
+        return Change.reachOf(changes.stream()
+                .filter(change -> change.action() != Change.Action.CHECK)
+                .toList());
+    }
+
+    /** The keys that this write changes or checks. */
+    public Reach reach() {
+        final Reach ofChanges = Change.reachOf(changes);
+        return extras.ranges().isEmpty()
+                ? ofChanges
+                : Reach.ofAll(Stream.of(
+                        ofChanges,
+                        new Reach(
+                                Set.of(),
+                                extras.ranges().stream()
+                                        .map(RangeCondition::span)
+                                        .toList())));
     }
 
     /** Whether the write can be sent as it is. */
@@ -117,13 +179,20 @@ public record EncodedWrites(
         return isComplete() ? this : rewrites.completeKnown(this, recent);
     }
 
-    /** A write that changes nothing, and is made only if this condition holds for the entry under the key. */
-    public static EncodedWrites check(final Bytes key, final Condition condition) {
-        return of(EncodedKey.exactly(key), Change.of(key, condition, Change.Action.CHECK, null));
+    /** A write that only names these keys, and so is always made. */
+    public static EncodedWrites naming(final Collection<Bytes> keys) {
+        return new EncodedWrites(
+                keys.stream()
+                        .map(key -> Change.of(key, Condition.ANY, Change.Action.CHECK, null))
+                        .toList(),
+                keys.stream().map(EncodedKey::exactly).toList(),
+                false,
+                false);
     }
 
     public long bytes() {
-        long bytes = fence == null ? 0 : CHANGE_BYTES + fence.name().length();
+        long bytes = extras.bytes()
+                + (fence == null ? 0 : CHANGE_BYTES + fence.name().length());
         for (final Change change : changes) {
             bytes += bytesOf(change);
         }

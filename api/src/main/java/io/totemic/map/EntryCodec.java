@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -166,6 +167,25 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
                 write.lifetime().isWhileHere());
     }
 
+    /**
+     * The change of a transaction, with the unknown fields of the entry that it replaces.
+     *
+     * @param current gives that entry, or null. It is read only if this process has met such fields
+     */
+    Change changeOver(final EncodedKey key, final Write<K, V> write, final Supplier<Stored> current) {
+        final Change visible = Refusals.encoded(() -> change(key, write));
+        final Optional<UnknownFields<V>> fields = unknownFields().filter(UnknownFields::haveBeenMet);
+        if (fields.isEmpty() || visible.value() == null) {
+            return visible;
+        }
+        final Stored replaced = current.get();
+        final byte[] value = visible.value().content();
+        return Refusals.encoded(() -> visible.withValue(Bytes.of(
+                replaced == null
+                        ? fields.get().carryOverFromOrigin(write.value(), value)
+                        : fields.get().carryOver(replaced.value().content(), value))));
+    }
+
     /** A value that was read and is written to a free key has moved or been copied, with all its fields. */
     private Bytes bytesOf(final Write<K, V> put) {
         final Bytes visible = encode(values, put.value());
@@ -255,6 +275,15 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         }
     }
 
+    /** What the caller of these changes is told. Throws {@link NotDoneException} as {@link #unmet} does. */
+    public ReplicatedMap.WriteResult<K, V> resultOf(final List<Write<K, V>> writes, final MapResult result) {
+        if (!(result instanceof MapResult.Unmet unmet)) {
+            return new ReplicatedMap.Written<>(((MapResult.Written) result).version());
+        }
+        final K key = writes.get(unmet.change()).key();
+        return new ReplicatedMap.Unmet<>(key, unmet(key, unmet));
+    }
+
     public static String textOf(final Object prefix) {
         if (prefix instanceof String text) {
             return text;
@@ -273,9 +302,18 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         return keepsPrefixes() ? key(prefix).bytes() : Bytes.of(new byte[0]);
     }
 
+    /** The same for a call that the replicas check or make, which cannot decode keys. */
+    Bytes exactPrefix(final K prefix) {
+        if (!keepsPrefixes()) {
+            throw new IllegalArgumentException("the replicas cannot find a prefix among keys with a codec of your own:"
+                    + " use strings as keys, or name each key");
+        }
+        return bytesOfPrefix(prefix);
+    }
+
     /** Whether the keys with one prefix are neighbours, because a string is written as a fixed header and UTF-8. */
     public boolean keepsPrefixes() {
-        return keys instanceof SerializedPayloads<K>;
+        return keys instanceof SerializedPayloads<K> || keys instanceof SectionKeys<K>;
     }
 
     public Stream<Bytes> keysStartingWith(final K prefix, final MapContent map) {

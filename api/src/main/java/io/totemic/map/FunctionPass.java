@@ -4,64 +4,70 @@
  */
 package io.totemic.map;
 
-import io.totemic.map.data.Change;
-import io.totemic.map.data.Stored;
-import io.totemic.replicated.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Runs functions one after the other, each on the entry that the one before has made. The thread of one function
- * passes the entry straight to the thread of the next. Safe from any thread.
+ * Runs functions one after the other, each on the entries that the one before has made. The thread of one function
+ * passes them straight to the thread of the next. Safe from any thread.
  */
 final class FunctionPass {
 
-    /** A function that has run. {@code change} is null if it leaves the entry as it is. */
-    record Step(KeyFunction<?> function, Change change) {}
+    /** A function that has run, with what it has read and changed. */
+    record Step(FunctionCall<?> function, Workspace run) {
+        boolean hasChanges() {
+            return run.hasChanges();
+        }
+    }
 
-    private final List<KeyFunction<?>> functions;
+    private final List<FunctionCall<?>> functions;
     private final Executor callbacks;
     private final Consumer<FunctionPass> onOver;
     private final List<Step> steps = new ArrayList<>();
     private int next;
 
     /** The function that runs, or whose thread has yet to wake up; null if there is none. */
-    private KeyFunction<?> current;
+    private FunctionCall<?> current;
 
     private boolean isRunning;
     private boolean isLate;
     private boolean isClosed;
 
     /** {@code onOver} runs on the thread of the last function that has run, also after {@link #close}. */
-    FunctionPass(final List<KeyFunction<?>> functions, final Executor callbacks, final Consumer<FunctionPass> onOver) {
+    FunctionPass(final List<FunctionCall<?>> functions, final Executor callbacks, final Consumer<FunctionPass> onOver) {
         this.functions = functions;
         this.callbacks = callbacks;
         this.onOver = onOver;
     }
 
-    void begin(final Stored entry) {
-        passOn(takeNext(), entry);
-    }
-
-    private void passOn(final KeyFunction<?> function, final Stored entry) {
-        if (function == null) {
-            onOver.accept(this);
+    void begin(final Moment moment) {
+        final Workspace round = new Workspace(moment);
+        final FunctionCall<?> first = takeNext();
+        if (first != null && functions.size() == 1 && first.hasDecidedFor(moment)) {
+            run(first, round);
         } else {
-            function.waitingThread().orElse(callbacks).execute(() -> run(function, entry));
+            passOn(first, round);
         }
     }
 
-    private void run(final KeyFunction<?> first, final Stored given) {
-        KeyFunction<?> function = first;
-        Stored entry = given;
+    private void passOn(final FunctionCall<?> function, final Workspace round) {
+        if (function == null) {
+            onOver.accept(this);
+        } else {
+            function.waitingThread().orElse(callbacks).execute(() -> run(function, round));
+        }
+    }
+
+    private void run(final FunctionCall<?> first, final Workspace round) {
+        FunctionCall<?> function = first;
         while (enter()) {
-            final Change change = function.isOver() ? null : function.decide(entry);
-            entry = change == null ? entry : madeBy(change);
-            function = leave(new Step(function, change));
+            final Workspace run = function.isOver() ? new Workspace(round) : function.decide(round);
+            round.absorb(run);
+            function = leave(new Step(function, run));
             if (function == null || function.isBlocking()) {
-                passOn(function, entry);
+                passOn(function, round);
                 return;
             }
             // Like a pool between its tasks, this keeps the interrupt of one function from the next.
@@ -69,22 +75,18 @@ final class FunctionPass {
         }
     }
 
-    private static Stored madeBy(final Change change) {
-        return change.value() == null ? null : new Stored(change.value(), Place.NONE, Stored.NEVER, null);
-    }
-
     private synchronized boolean enter() {
         isRunning = !isClosed;
         return isRunning;
     }
 
-    private synchronized KeyFunction<?> leave(final Step step) {
+    private synchronized FunctionCall<?> leave(final Step step) {
         isRunning = false;
         steps.add(step);
         return takeNext();
     }
 
-    private synchronized KeyFunction<?> takeNext() {
+    private synchronized FunctionCall<?> takeNext() {
         while (next < functions.size() && functions.get(next).isOver()) {
             next++;
         }
@@ -102,7 +104,7 @@ final class FunctionPass {
         return isLate;
     }
 
-    synchronized boolean isAt(final KeyFunction<?> function) {
+    synchronized boolean isAt(final FunctionCall<?> function) {
         return function.equals(current);
     }
 

@@ -93,6 +93,16 @@ public final class MapSettings<K, V> {
         return ofInMemory(keys, values).durable();
     }
 
+    /** Those of the map that holds a {@link SharedStore}. */
+    @InternalApi
+    public static MapSettings<String, byte[]> ofStore() {
+        return MapSettings.<String, byte[]>inMemory(
+                        node -> node.codecOf(PayloadType.of(String.class)),
+                        node -> PayloadCodec.BYTES,
+                        Set.of(Option.PRIMITIVE_KEYS))
+                .durable();
+    }
+
     /** The same as {@link #of(Class, Class)}. */
     public static <K, V> MapSettings<K, V> ofDurable(final Class<K> keys, final Class<V> values) {
         return of(keys, values);

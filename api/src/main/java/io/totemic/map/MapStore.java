@@ -60,8 +60,14 @@ public interface MapStore<K, V> {
     /** A write that is not complete waits for a read of its entries, and the later writes wait behind it. */
     <T> CompletionStage<T> write(Supplier<EncodedWrites> writes, Function<MapResult, T> result);
 
-    /** The function receives null if there is no entry. */
-    <T> CompletionStage<T> update(Supplier<EncodedKey> key, Function<Stored, Decision<T>> function);
+    /** Runs a transaction or an update. */
+    <T> CompletionStage<T> transact(Work<T> work);
+
+    /** The same on this thread, which needs no other for callbacks. Throws what the call fails with. */
+    <T> T transactAndWait(Work<T> work, Optional<PendingWrite> write);
+
+    /** Equal for the stores whose entries are in one replicated state. */
+    Object identity();
 
     /** Empty until the store knows its node. */
     Optional<OpenTerms> terms();

@@ -57,6 +57,7 @@ public final class Refusals {
 
     /** Begins a write of the current thread. Throws {@link NotDoneException} if a term of that thread is over. */
     public static PendingWrite beginWrite(final OpenTerms terms, final boolean isBlocking) {
+        Transaction.requireNone();
         final List<Stay> stays = terms.staysOfThread();
         // A release that begins after the check below must find this write.
         final PendingWrite write = terms.begin(stays, isBlocking);
@@ -77,6 +78,7 @@ public final class Refusals {
 
     /** Begins a write with a fence. If its term is over already, the map judges it by its token. */
     static PendingWrite beginFencedWrite(final OpenTerms terms, final boolean isBlocking) {
+        Transaction.requireNone();
         return terms.begin(
                 terms.staysOfThread().stream()
                         .filter(stay -> stay.refusal().isEmpty())
@@ -113,6 +115,7 @@ public final class Refusals {
 
     /** Makes a call that runs a codec or begins a write. If that throws, the future fails. */
     public static <T> CompletionStage<T> unlessUnsendable(final Supplier<CompletionStage<T>> call) {
+        Transaction.requireNone();
         try {
             return call.get();
         } catch (final RuntimeException ofCodec) {

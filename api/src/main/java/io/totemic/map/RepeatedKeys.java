@@ -40,6 +40,9 @@ public final class RepeatedKeys {
         final Set<Bytes> putTwice = new HashSet<>();
         final Set<Bytes> guarded = new HashSet<>();
         for (final Change change : changes) {
+            if (change.action() == Change.Action.REMOVE_PREFIX) {
+                continue;
+            }
             final Bytes key = change.key();
             final boolean hasCondition = change.condition().kind() != Condition.Kind.ANY;
             final boolean isRepeated = change.action() != Change.Action.CHECK && !changed.add(key);

@@ -17,9 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.pattern.StatusReply;
 
 /**
  * A map that all nodes of a cluster share. Open it under the same name on each node that uses it:
@@ -60,7 +62,7 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedMap<K, V>, AutoCloseable {
 
     /** The messages of the map on each node, for clients that are actors. */
-    public sealed interface Command<K, V> permits WriteAll, Read, ReadLocal, Watch, Internal {}
+    public sealed interface Command<K, V> permits WriteAll, Transact, Read, ReadLocal, Watch, Internal {}
 
     /** The messages that the actor receives from its own parts and from its node. */
     @InternalApi
@@ -71,6 +73,20 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
             implements Command<K, V> {
         public WriteAll {
             writes = List.copyOf(writes);
+            Objects.requireNonNull(replyTo, "replyTo");
+        }
+    }
+
+    /**
+     * Runs a {@linkplain Transactions#transact transaction}. The function gets this map too, and runs on a thread for
+     * callbacks, so it must not touch the state of an actor. The reply has its result, which must not be null, or what
+     * the call has failed with.
+     */
+    public record Transact<K, V, T>(
+            BiFunction<Transaction, TransactionalMap<K, V>, T> function, ActorRef<StatusReply<T>> replyTo)
+            implements Command<K, V> {
+        public Transact {
+            Objects.requireNonNull(function, "function");
             Objects.requireNonNull(replyTo, "replyTo");
         }
     }
@@ -91,19 +107,22 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     /** The answer to {@link WriteAll}. */
     public sealed interface WriteReply<K, V> {}
 
+    /** What the replicas have made of a write. */
+    public sealed interface WriteResult<K, V> extends WriteReply<K, V> {}
+
     /**
      * All changes were made.
      *
      * @param version the version of all entries that were written
      */
-    public record Written<K, V>(Place version) implements WriteReply<K, V> {}
+    public record Written<K, V>(Place version) implements WriteResult<K, V> {}
 
     /**
      * Nothing was changed, because the condition for this key does not hold.
      *
      * @param current the entry under the key
      */
-    public record Unmet<K, V>(K key, Optional<Entry<V>> current) implements WriteReply<K, V> {}
+    public record Unmet<K, V>(K key, Optional<Entry<V>> current) implements WriteResult<K, V> {}
 
     /** The answer to {@link Read}: a {@link Snapshot}, or {@link NotDone}. */
     public sealed interface ReadReply<K, V> permits Snapshot, NotDone {}
@@ -135,7 +154,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
      */
     public record Suspended<K, V>() implements Event<K, V> {}
 
-    private final MapEngine.LocalStore<K, V> store;
+    private final MapEngine.LocalStore<K, V> replica;
 
     @InternalApi
     public ReplicatedMap(
@@ -144,7 +163,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
             final Activities activities,
             final NamePrefix prefix) {
         super(name, store, activities, prefix);
-        this.store = store;
+        replica = store;
     }
 
     /**
@@ -176,12 +195,12 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
 
     /** The actor, for {@link Command}s. */
     public ActorRef<Command<K, V>> actor() {
-        return store.actor();
+        return replica.actor();
     }
 
     /** The map as this node knows it, which may be out of date. Empty and not serving until the node knows it. */
     public Snapshot<K, V> local() {
-        return store.latest();
+        return replica.latest();
     }
 
     /** The {@code put} of {@link #asMap} without a waiting thread, for simulations. Empty if there was no entry. */
@@ -205,7 +224,7 @@ public final class ReplicatedMap<K, V> extends TypedMap<K, V> implements SharedM
     public CompletionStage<Done> closeAsync() {
         close();
         // Other callers may still hold this handle.
-        return isClosed() ? store.whenStopped() : CompletableFuture.completedStage(Done.getInstance());
+        return isClosed() ? replica.whenStopped() : CompletableFuture.completedStage(Done.getInstance());
     }
 
     /**

@@ -47,7 +47,7 @@ final class RunningFunctions {
     }
 
     @SuppressWarnings("ReferenceEquality") // different maps may have equal codecs
-    private static void requireNoneOn(final EntryCodec<?, ?> map, final Bytes key) {
+    static void requireNoneOn(final EntryCodec<?, ?> map, final Bytes key) {
         for (Running each = INNERMOST.get(); each != null; each = each.outer) {
             if (each.map == map && each.key.equals(key)) {
                 throw new IllegalStateException("a function for key " + RepeatedKeys.textOf(key)

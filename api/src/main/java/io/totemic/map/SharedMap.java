@@ -33,7 +33,7 @@ import java.util.function.Function;
  * @param <V> type of the values
  */
 @DoNotImplement
-public interface SharedMap<K, V> extends AutoCloseable {
+public interface SharedMap<K, V> extends TransactionalMap<K, V>, Transactions, AutoCloseable {
     /** The entry under this key. */
     CompletionStage<Optional<Entry<V>>> get(K key);
 
@@ -92,7 +92,7 @@ public interface SharedMap<K, V> extends AutoCloseable {
      * functions for one key run one after the other in this process, and those that wait together share one write.
      * Other writers give way to a function that keeps losing.
      *
-     * <p>This is a read followed by a write, so a later write of the same thread may be made first.
+     * <p>This is a transaction of one key, so a later write of the same thread may be made first.
      */
     CompletionStage<Entry<V>> update(K key, Function<Optional<V>, V> function);
 
@@ -116,10 +116,20 @@ public interface SharedMap<K, V> extends AutoCloseable {
     CompletionStage<Boolean> remove(K key, Place version);
 
     /**
+     * Removes all entries whose keys begin with this one, in one step. Completes with the revision of that step.
+     *
+     * @throws IllegalArgumentException unless keys are strings without a codec of your own
+     */
+    CompletionStage<Place> removePrefix(K prefix);
+
+    /**
      * Makes all changes if all their conditions hold, otherwise none. Completes with the version of the new entries;
      * empty if a condition does not hold. It is refused if it changes a key twice under a condition.
      */
     CompletionStage<Optional<Place>> write(List<Write<K, V>> writes);
+
+    /** Like {@link #write}, but tells the first key whose condition does not hold, and the entry under it. */
+    CompletionStage<ReplicatedMap.WriteResult<K, V>> tryWrite(List<Write<K, V>> writes);
 
     /**
      * Like {@link #write}, but waits for the answer as the methods of {@link #asMap} do.

@@ -10,9 +10,11 @@ import io.totemic.async.Activities;
 import io.totemic.async.Deadline;
 import io.totemic.async.FailedWrites;
 import io.totemic.async.Gate;
+import io.totemic.async.PendingWrite;
 import io.totemic.async.SharedHandle;
 import io.totemic.lock.FencedLock;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Change;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Sums;
@@ -34,19 +36,21 @@ import java.util.function.Supplier;
 
 /** The map of nodes and clients alike: it checks and encodes each call, and decodes the answer of its store. */
 @InternalApi
-public sealed class TypedMap<K, V> implements SharedMap<K, V> permits ReplicatedMap {
+public sealed class TypedMap<K, V> extends TransactedMap<K, V> implements SharedMap<K, V> permits ReplicatedMap {
 
-    private final MapStore<K, V> store;
-    private final Activities activities;
+    final Activities activities;
+    final NamePrefix namePrefix;
+
     private final FenceNames fenceNames;
     private final FailedWrites failures;
     private final SharedHandle sharing = new SharedHandle();
 
     public TypedMap(
             final String name, final MapStore<K, V> store, final Activities activities, final NamePrefix prefix) {
+        super(name, store);
+        namePrefix = prefix;
         fenceNames = new FenceNames(prefix);
         failures = new FailedWrites(MapStore.KIND.noun(), name, activities.writes());
-        this.store = store;
         this.activities = activities;
     }
 
@@ -93,6 +97,7 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
 
     @Override
     public CompletionStage<Snapshot<K, V>> read() {
+        Transaction.requireNone();
         return store.read();
     }
 
@@ -118,12 +123,14 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     }
 
     private CompletionStage<SequencedMap<K, Entry<V>>> read(final Range<K> range) {
+        Transaction.requireNone();
         return store.readAtLeast(range).thenApply(found -> found.entriesOf(range));
     }
 
     @Override
     public CompletionStage<Integer> countPrefix(final K prefix) {
         final var _ = EntryCodec.textOf(prefix);
+        Transaction.requireNone();
         return store.countPrefix(prefix);
     }
 
@@ -171,15 +178,32 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
         RunningFunctions.requireNoneOn(store.codec(), codec -> codec.encode(List.of(Write.remove(key))));
         return failures.watch(Refusals.unlessUnsendable(() -> {
             final Supplier<EncodedKey> encoded = keyOf(key);
-            return store.update(encoded, current -> {
+            return store.transact(Work.update(encoded, current -> {
                 final EntryCodec<K, V> codec = store.codec();
                 final V value = RunningFunctions.on(codec, encoded.get().bytes(), function)
                         .apply(Optional.ofNullable(current).map(codec::value));
                 return new Decision<>(
                         codec.rewrite(encoded.get(), current, Objects.requireNonNull(value, "value"), ifNew),
                         version -> new Entry<>(value, version));
-            });
+            }));
         }));
+    }
+
+    @Override
+    public <T> CompletionStage<T> transact(final Function<Transaction, T> function) {
+        final Work<T> work = Transaction.workOf(function, name, store.identity(), activities);
+        return failures.watch(Refusals.unlessUnsendable(() -> store.transact(work)));
+    }
+
+    @Override
+    public <T> T transactAndWait(final Function<Transaction, T> function) {
+        final Work<T> work = Transaction.workOf(function, name, store.identity(), activities);
+        final Optional<PendingWrite> write = store.terms().map(terms -> Refusals.beginWrite(terms, true));
+        try {
+            return store.transactAndWait(work, write);
+        } finally {
+            write.ifPresent(PendingWrite::end);
+        }
     }
 
     @Override
@@ -215,6 +239,20 @@ public sealed class TypedMap<K, V> implements SharedMap<K, V> permits Replicated
     @Override
     public CompletionStage<Optional<Place>> write(final List<Write<K, V>> writes) {
         return send(List.copyOf(writes), TypedMap::versionOf);
+    }
+
+    @Override
+    public CompletionStage<ReplicatedMap.WriteResult<K, V>> tryWrite(final List<Write<K, V>> writes) {
+        final List<Write<K, V>> copy = List.copyOf(writes);
+        return send(copy, result -> store.codec().resultOf(copy, result));
+    }
+
+    @Override
+    public CompletionStage<Place> removePrefix(final K prefix) {
+        final Bytes bytes = store.codec().exactPrefix(prefix);
+        return send(
+                codec -> EncodedWrites.of(EncodedKey.exactly(bytes), Change.removalOfPrefix(bytes)),
+                result -> versionOf(result).orElseThrow());
     }
 
     @Override

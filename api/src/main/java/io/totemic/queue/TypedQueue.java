@@ -18,6 +18,7 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
+import io.totemic.map.Transaction;
 import io.totemic.map.data.Bytes;
 import io.totemic.queue.data.ConsumerTerms;
 import io.totemic.queue.data.Declaration;
@@ -105,6 +106,36 @@ public final class TypedQueue<T> implements WorkQueue<T> {
     }
 
     @Override
+    public void put(final Transaction transaction, final T value) {
+        put(transaction, value, Due.NOW);
+    }
+
+    @Override
+    public void put(final Transaction transaction, final T value, final Due due) {
+        addTo(transaction, null, value, due);
+    }
+
+    @Override
+    public void put(final Transaction transaction, final String id, final T value) {
+        put(transaction, id, value, Due.NOW);
+    }
+
+    @Override
+    public void put(final Transaction transaction, final String id, final T value, final Due due) {
+        addTo(transaction, Objects.requireNonNull(id, "id"), value, due);
+    }
+
+    private void addTo(final Transaction transaction, final String id, final T value, final Due due) {
+        if (isClosed()) {
+            throw new NotDoneException(Reason.REFUSED, "the queue is closed");
+        }
+        transaction.send(
+                BlockingCall.await(add(id, value, due, null, false, CompletableFuture::completedFuture))
+                        .toMessage(name),
+                activities);
+    }
+
+    @Override
     public CompletionStage<Submission> submit(final String id, final T value) {
         return submit(id, value, Due.NOW);
     }
@@ -178,13 +209,13 @@ public final class TypedQueue<T> implements WorkQueue<T> {
                 job -> Refusals.unlessUnsendable(() -> CompletableFuture.completedFuture(store.putAndWait(job)))));
     }
 
-    private CompletionStage<QueueStore.Placed> add(
+    private <R> CompletionStage<R> add(
             final String id,
             final T value,
             final Due due,
             final String schedule,
             final boolean replaces,
-            final Function<NewJob, CompletionStage<QueueStore.Placed>> put) {
+            final Function<NewJob, CompletionStage<R>> put) {
         Objects.requireNonNull(value, "value");
         try {
             final Bytes encoded = Refusals.encoded(() -> EntryCodec.encode(codec, value));

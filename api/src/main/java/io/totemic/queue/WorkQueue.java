@@ -6,6 +6,7 @@ package io.totemic.queue;
 
 import io.totemic.annotation.DoNotImplement;
 import io.totemic.map.Subscription;
+import io.totemic.map.Transaction;
 import io.totemic.replicated.Place;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -70,6 +71,21 @@ public interface WorkQueue<T> extends AutoCloseable {
 
     /** Like {@link #put(String, Object, Due)}, but waits. */
     boolean putAndWait(String id, T value, Due due);
+
+    /**
+     * Adds a job if the transaction is made. The queue gets it a moment later, exactly once, and after the earlier jobs
+     * from the same map or store. While the queue is full, the job waits there.
+     */
+    void put(Transaction transaction, T value);
+
+    /** The same for a job that becomes ready later. A delay counts from when the queue gets the job. */
+    void put(Transaction transaction, T value, Due due);
+
+    /** The same for a job with an id. It is left out if the queue then has a job with that id which is not dead. */
+    void put(Transaction transaction, String id, T value);
+
+    /** The same for a job that becomes ready later. */
+    void put(Transaction transaction, String id, T value, Due due);
 
     /** Like {@link #put(String, Object)}, but tells in which state the job is that has kept this one out. */
     CompletionStage<Submission> submit(String id, T value);

@@ -7,6 +7,7 @@ package io.totemic.topic;
 import io.totemic.annotation.DoNotImplement;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Subscription;
+import io.totemic.map.Transaction;
 import io.totemic.replicated.Place;
 import java.util.concurrent.CompletionStage;
 
@@ -42,6 +43,12 @@ public interface Topic<T> extends AutoCloseable {
      * @throws NotDoneException if the event was not appended, or may not have been
      */
     Place publishAndWait(String key, T value);
+
+    /**
+     * Appends an event if the transaction is made. The topic gets it a moment later, exactly once, and after the
+     * earlier events from the same map or store.
+     */
+    void publish(Transaction transaction, String key, T value);
 
     /** Calls the listener with the events whose keys begin with the prefix. A slow listener slows no publisher. */
     Subscription subscribe(From from, String prefix, TopicListener<? super T> listener);

@@ -13,9 +13,13 @@ import io.totemic.async.Hindrance;
 import io.totemic.async.SharedHandle;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.GatedSubscription;
+import io.totemic.map.NotDoneException;
+import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
 import io.totemic.map.Subscription;
+import io.totemic.map.Transaction;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Message;
 import io.totemic.replicated.Place;
 import io.totemic.topic.data.StoredEvent;
 import java.util.Objects;
@@ -60,6 +64,16 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         final Bytes encodedKey = keyOf(key);
         Objects.requireNonNull(value, "value");
         return store.publishAndWait(encodedKey, encode(value));
+    }
+
+    @Override
+    public void publish(final Transaction transaction, final String key, final T value) {
+        final var _ = keyOf(key);
+        Objects.requireNonNull(value, "value");
+        if (isClosed()) {
+            throw new NotDoneException(Reason.REFUSED, "the topic is closed");
+        }
+        transaction.send(Message.event(name, key, encode(value)), activities);
     }
 
     private static Bytes keyOf(final String key) {

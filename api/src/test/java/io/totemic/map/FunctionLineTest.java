@@ -32,19 +32,22 @@ final class FunctionLineTest {
     private final List<Runnable> timers = new ArrayList<>();
     private final List<Change> writes = new ArrayList<>();
     private final List<Boolean> reads = new ArrayList<>();
-    private final FunctionLine line = new FunctionLine(new Port(), false);
+    private FunctionLine line;
+    private final FunctionLines lines = new FunctionLines(begun -> {
+        line = begun;
+        return new Port();
+    });
     private boolean isSent = true;
 
     private final class Port implements FunctionLine.Port, FunctionLine.Attempt {
         @Override
-        public void obtain(final KeyFunction<?> first, final boolean needsRead) {
+        public void obtain(final FunctionCall<?> first, final boolean needsRead) {
             reads.add(needsRead);
         }
 
         @Override
-        public FunctionLine.Attempt write(
-                final Change change, final List<KeyFunction<?>> writers, final int spareRevisions) {
-            writes.add(change);
+        public FunctionLine.Attempt write(final EncodedWrites round, final List<FunctionCall<?>> writers) {
+            writes.addAll(round.changes());
             return this;
         }
 
@@ -57,7 +60,7 @@ final class FunctionLineTest {
         public void end() {}
 
         @Override
-        public void onAnswered(final KeyFunction<?> function) {}
+        public void onAnswered(final FunctionCall<?> function) {}
 
         @Override
         public void close() {}
@@ -85,17 +88,17 @@ final class FunctionLineTest {
     }
 
     /** A call that adds to the entry, and returns the sum. It throws if it would add 0. */
-    private final class Call implements KeyFunction.Caller<Integer> {
+    private final class Call implements FunctionCall.Caller<Integer> {
         private final CompletableFuture<Integer> result = new CompletableFuture<>();
-        private final KeyFunction<Integer> function;
+        private final FunctionCall<Integer> function;
 
         private Call(final int added) {
             this(added, () -> {});
         }
 
         private Call(final int added, final Runnable meanwhile) {
-            function = new KeyFunction<>(
-                    entry -> {
+            function = new FunctionCall<>(
+                    Work.update(() -> EncodedKey.exactly(KEY), entry -> {
                         meanwhile.run();
                         final int sum = entry.value().content()[0] + added;
                         if (added == 0) {
@@ -103,10 +106,10 @@ final class FunctionLineTest {
                         }
                         return new Decision<>(
                                 Change.of(KEY, Condition.ANY, Change.Action.PUT, bytesOf(sum)), version -> sum);
-                    },
+                    }),
                     Optional.empty(),
                     this);
-            line.add(function);
+            lines.add(function, function.key());
         }
 
         @Override
@@ -138,7 +141,7 @@ final class FunctionLineTest {
     }
 
     private void runOn(final int value) {
-        line.onEntry(new Stored(bytesOf(value), new Place(1, value), Stored.NEVER, null));
+        line.onEntries(Excerpt.of(KEY, new Stored(bytesOf(value), new Place(1, value), Stored.NEVER, null)));
         while (!steps.isEmpty()) {
             steps.remove().run();
         }
@@ -170,7 +173,7 @@ final class FunctionLineTest {
         runOn(11);
         assertThat(first.result).isCompletedWithValue(11);
         assertThat(throwing.result).isNotDone();
-        assertThat(reads).containsExactly(true, false, true);
+        assertThat(reads).containsExactly(false, false, true);
 
         runOn(50);
         assertThatThrownBy(() -> throwing.result.getNow(0)).hasRootCauseMessage("saw 50");

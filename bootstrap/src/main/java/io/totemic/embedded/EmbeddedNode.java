@@ -17,6 +17,7 @@ import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.SharedStore;
 import io.totemic.queue.ReplicatedQueue;
 import io.totemic.queue.WorkQueue;
 import io.totemic.roles.Redundancy;
@@ -105,6 +106,11 @@ public final class EmbeddedNode implements Coordinator, AutoCloseable {
     @Override
     public <K, V> ReplicatedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {
         return coordinator.map(name, keys, values);
+    }
+
+    @Override
+    public SharedStore store(final String name) {
+        return coordinator.store(name);
     }
 
     /**

@@ -22,6 +22,8 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap;
+import io.totemic.map.SharedStore;
+import io.totemic.map.TypedStore;
 import io.totemic.queue.QueueSettings;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.ReplicatedQueue;
@@ -115,6 +117,13 @@ public final class NodeCoordinator implements Coordinator {
         final Supplier<ReplicatedMap<K, V>> opener =
                 () -> ReplicatedMap.open(totemic, given, MapSettings.of(keys, values));
         return handles.open(MapStore.KIND, name, List.of(keys, values), ReplicatedMap::isClosed, opener);
+    }
+
+    @Override
+    public SharedStore store(final String given) {
+        final Supplier<SharedStore> opener =
+                () -> new TypedStore(ReplicatedMap.open(totemic, given, MapSettings.ofStore()), totemic::codecOf);
+        return handles.open(MapStore.KIND, resolve(given), List.of(SharedStore.class), SharedStore::isClosed, opener);
     }
 
     @Override

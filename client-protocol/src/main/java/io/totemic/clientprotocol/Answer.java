@@ -21,6 +21,7 @@ import io.totemic.topic.data.StoredEvent;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a node answers to a {@link Call}. {@code openapi.json} explains the fields. A type that the Java client does not
@@ -39,6 +40,8 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = Answer.Status.class, name = "status"),
     @JsonSubTypes.Type(value = Answer.Lock.class, name = "lock"),
     @JsonSubTypes.Type(value = Answer.Entries.class, name = "entries"),
+    @JsonSubTypes.Type(value = Answer.Excerpt.class, name = "excerpt"),
+    @JsonSubTypes.Type(value = Answer.RangeChanged.class, name = "range-changed"),
     @JsonSubTypes.Type(value = Answer.Written.class, name = "written"),
     @JsonSubTypes.Type(value = Answer.Unmet.class, name = "unmet"),
     @JsonSubTypes.Type(value = Answer.StaleToken.class, name = "stale-token"),
@@ -202,6 +205,23 @@ public interface Answer {
         }
     }
 
+    /** The entries of those keys of a read that have one, and its ranges in their order. */
+    record Excerpt(Place version, List<Item> entries, List<RangePart> ranges) implements Answer {
+        @Override
+        public long contentBytes() {
+            return (long) Item.FRAME_BYTES * ranges.size()
+                    + Stream.concat(entries.stream(), ranges.stream().flatMap(range -> range.entries.stream()))
+                            .mapToLong(Item::bytes)
+                            .sum();
+        }
+    }
+
+    /** How many entries a range has, and the first of them. */
+    record RangePart(int count, List<Item> entries) {}
+
+    /** Nothing was changed, because the range with this index is not as the write demands. */
+    record RangeChanged(int range) implements Answer {}
+
     record Written(Place version, boolean formerKnown, Item former) implements Answer {
         @Override
         public long contentBytes() {
@@ -289,7 +309,7 @@ public interface Answer {
         }
     }
 
-    /** An entry. It has a key only in the answer to a scan. */
+    /** An entry. It has a key only in the answer to a scan or a read. */
     record Item(EncodedKey key, Bytes value, Place version) {
         /** About the length of the JSON around a key and a value. */
         private static final int FRAME_BYTES = 100;

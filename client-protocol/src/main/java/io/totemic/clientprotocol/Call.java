@@ -10,6 +10,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.data.Bytes;
 import io.totemic.replicated.StateKind;
+import java.util.List;
 import java.util.Optional;
 
 /** What a client asks of its node. {@code openapi.json} explains the fields; those that were left out are null. */
@@ -32,6 +33,7 @@ import java.util.Optional;
     @JsonSubTypes.Type(value = LimitCall.GetLimits.class, name = "get-limits"),
     @JsonSubTypes.Type(value = MapCall.Get.class, name = "get"),
     @JsonSubTypes.Type(value = MapCall.Reserve.class, name = "reserve"),
+    @JsonSubTypes.Type(value = MapCall.Read.class, name = "read"),
     @JsonSubTypes.Type(value = MapCall.Count.class, name = "count"),
     @JsonSubTypes.Type(value = MapCall.Scan.class, name = "scan"),
     @JsonSubTypes.Type(value = MapCall.Write.class, name = "write"),
@@ -66,6 +68,14 @@ public sealed interface Call permits Call.Named, Call.InSession, SessionCall, Lo
     default Optional<StateName> attachesTo() {
         return Optional.empty();
     }
+
+    /** The queues and topics to which the state of this call passes jobs and events. */
+    default List<Recipient> recipients() {
+        return List.of();
+    }
+
+    /** {@code create} says whether a keeper creates the state if it does not exist. */
+    record Recipient(StateName state, boolean create) {}
 
     /**
      * Lets a lasting session repeat a write on any node.

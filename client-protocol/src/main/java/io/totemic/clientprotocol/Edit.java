@@ -42,6 +42,9 @@ public record Edit(
                 action != Change.Action.ADD
                         || (!ephemeral && Sums.of(null, value).isPresent()),
                 "ADD needs a whole number of 64 bits, and cannot be ephemeral");
+        Limits.require(
+                action != Change.Action.REMOVE_PREFIX || (ifExists == null && ifVersion == null),
+                "REMOVE_PREFIX takes no condition: give the write a range instead");
         Limits.require(ifExists == null || ifVersion == null, "give either ifExists or ifVersion");
         Limits.require(
                 ttlSeconds == null || (ttlSeconds > 0 && ttlSeconds <= TTL_SECONDS_MAX),

@@ -9,11 +9,25 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.FunctionLine;
 import io.totemic.map.MapStore;
+import io.totemic.map.Wanted;
+import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Extras;
 import io.totemic.map.data.Fence;
+import io.totemic.map.data.Message;
+import io.totemic.map.data.RangeCondition;
+import io.totemic.map.data.Reach;
+import io.totemic.map.data.Span;
+import io.totemic.queue.QueueStore;
+import io.totemic.queue.data.NewJob;
 import io.totemic.replicated.Place;
+import io.totemic.topic.TopicStore;
+import io.totemic.topic.data.StoredEvent;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A call to a map. */
 @InternalApi
@@ -49,15 +63,90 @@ public sealed interface MapCall extends Call.ToState {
         public Reserve {
             Limits.require(session != null && key != null, "name a session and a key");
             turnMs = Objects.requireNonNullElse(turnMs, TURN_MS);
-            Limits.require(
-                    turnMs >= 1 && turnMs <= FunctionLine.LONGEST_TURN.toMillis(),
-                    "turnMs must be 1.." + FunctionLine.LONGEST_TURN.toMillis());
+            checkTurn(turnMs);
         }
 
         @Override
         public Optional<Call.Access> access() {
             return Optional.of(new Call.Access(true, map));
         }
+    }
+
+    /**
+     * Reads keys and ranges at one moment. With {@code turnMs}, it first waits for a turn at them, as {@link Reserve}
+     * does.
+     *
+     * @param local whether the node's own copy will do, which may lack the latest writes
+     */
+    record Read(
+            String map,
+            boolean create,
+            Long timeoutMs,
+            List<EncodedKey> keys,
+            List<PageField> ranges,
+            boolean local,
+            String session,
+            Integer turnMs)
+            implements MapCall {
+        public Read {
+            keys = Objects.requireNonNullElse(listOf(keys, "keys"), List.of());
+            ranges = Objects.requireNonNullElse(listOf(ranges, "ranges"), List.of());
+            Limits.require(turnMs == null || session != null, "turnMs needs a session");
+            checkTurn(Objects.requireNonNullElse(turnMs, 1));
+        }
+
+        @Override
+        public Optional<Call.Access> access() {
+            return Optional.of(new Call.Access(turnMs != null, map));
+        }
+
+        public Reach reach() {
+            return new Reach(
+                    keys.stream().map(EncodedKey::bytes).collect(Collectors.toCollection(LinkedHashSet::new)),
+                    ranges.stream().map(PageField::toSpan).toList());
+        }
+    }
+
+    /** A range of a {@link Read}. Without a limit, all its entries are read. */
+    record PageField(EncodedKey prefix, EncodedKey after, Integer limit) {
+        public PageField {
+            Limits.require(limit == null || limit >= 0, "limit must be at least 0");
+        }
+
+        public static PageField of(final Wanted.Page page) {
+            return new PageField(keyOf(page.span().prefix()), keyOf(page.span().after()), page.limit());
+        }
+
+        public Span toSpan() {
+            return spanOf(prefix, after, null);
+        }
+    }
+
+    private static void checkTurn(final int turnMs) {
+        Limits.require(
+                turnMs >= 1 && turnMs <= FunctionLine.LONGEST_TURN.toMillis(),
+                "turnMs must be 1.." + FunctionLine.LONGEST_TURN.toMillis());
+    }
+
+    /** Null if the list is absent or empty, because release 0.6 refuses even an empty one. */
+    private static <T> List<T> listOf(final List<T> given, final String field) {
+        Limits.require(given == null || given.stream().allMatch(Objects::nonNull), field + " must not contain null");
+        return given == null || given.isEmpty() ? null : given;
+    }
+
+    private static <T> Stream<T> streamOf(final List<T> given) {
+        return given == null ? Stream.empty() : given.stream();
+    }
+
+    private static EncodedKey keyOf(final Bytes bytes) {
+        return bytes == null ? null : EncodedKey.exactly(bytes);
+    }
+
+    private static Span spanOf(final EncodedKey prefix, final EncodedKey after, final EncodedKey through) {
+        return new Span(
+                prefix == null ? Span.ALL.prefix() : prefix.bytes(),
+                after == null ? null : after.bytes(),
+                through == null ? null : through.bytes());
     }
 
     /** Counts the keys with the prefix, or all if there is none. */
@@ -93,9 +182,15 @@ public sealed interface MapCall extends Call.ToState {
             boolean allSpellings,
             @JsonDeserialize(using = NeverNull.class) FenceField fence,
             Integer spareRevisions,
-            Call.Once once)
+            Call.Once once,
+            List<RangeField> ranges,
+            List<JobField> jobs,
+            List<EventField> events)
             implements MapCall, Call.Numbered {
         public Write {
+            ranges = listOf(ranges, "ranges");
+            jobs = listOf(jobs, "jobs");
+            events = listOf(events, "events");
             Limits.require(
                     spareRevisions == null || (spareRevisions >= 0 && spareRevisions < FunctionLine.ROUND_MAX),
                     "spareRevisions must be 0.." + (FunctionLine.ROUND_MAX - 1));
@@ -119,12 +214,95 @@ public sealed interface MapCall extends Call.ToState {
                     allSpellings,
                     fence,
                     spareRevisions,
-                    number);
+                    number,
+                    ranges,
+                    jobs,
+                    events);
+        }
+
+        @Override
+        public List<Call.Recipient> recipients() {
+            return jobs == null && events == null
+                    ? List.of()
+                    : Stream.concat(
+                                    streamOf(jobs)
+                                            .map(job -> new Call.Recipient(
+                                                    new StateName(QueueStore.KIND, job.queue()), job.create())),
+                                    streamOf(events)
+                                            .map(event -> new Call.Recipient(
+                                                    new StateName(TopicStore.KIND, event.topic()), event.create())))
+                            .distinct()
+                            .toList();
+        }
+
+        public Extras toExtras() {
+            return new Extras(
+                    streamOf(ranges).map(RangeField::toCondition).toList(),
+                    Stream.concat(
+                                    streamOf(jobs).map(JobField::toMessage),
+                                    streamOf(events).map(EventField::toMessage))
+                            .toList());
         }
 
         /** How many revisions before that of the write go to no other. */
         public int spared() {
             return Objects.requireNonNullElse(spareRevisions, 0);
+        }
+    }
+
+    /** A {@link RangeCondition} of a {@link Write}. */
+    record RangeField(EncodedKey prefix, EncodedKey after, EncodedKey through, Integer count, Place newest) {
+        public RangeField {
+            Limits.require(count != null && count >= 0, "a range needs a count of at least 0");
+        }
+
+        public static RangeField of(final RangeCondition range) {
+            final Span span = range.span();
+            return new RangeField(
+                    keyOf(span.prefix()), keyOf(span.after()), keyOf(span.through()), range.count(), range.newest());
+        }
+
+        private RangeCondition toCondition() {
+            return new RangeCondition(spanOf(prefix, after, through), count, newest);
+        }
+    }
+
+    /** A job of a {@link Write}. */
+    record JobField(String queue, boolean create, String id, Bytes value, int delaySeconds, Long atMs, String context) {
+        public JobField {
+            Limits.require(queue != null, "queue is missing");
+            QueueStore.KIND.checkedGroupOf(queue);
+            context = Objects.toString(context, "");
+            final var _ = new NewJob(id, value, delaySeconds, atMs, null, false, context);
+        }
+
+        public static JobField of(final Message job, final boolean create) {
+            return new JobField(
+                    job.recipient(), create, job.key(), job.value(), job.delayS(), job.atMs(), job.context());
+        }
+
+        private Message toMessage() {
+            return new Message(Message.Kind.JOB, queue, id, value, delaySeconds, atMs, context);
+        }
+    }
+
+    /** An event of a {@link Write}. */
+    record EventField(String topic, boolean create, String key, Bytes value) {
+        public EventField {
+            Limits.require(topic != null, "topic is missing");
+            TopicStore.KIND.checkedGroupOf(topic);
+            key = Limits.checkedEventKey(key);
+            Limits.require(
+                    value != null && value.length() <= StoredEvent.VALUE_BYTES_MAX,
+                    "an event must have a value of at most " + StoredEvent.VALUE_BYTES_MAX + " bytes");
+        }
+
+        public static EventField of(final Message event, final boolean create) {
+            return new EventField(event.recipient(), create, event.key(), event.value());
+        }
+
+        private Message toMessage() {
+            return Message.event(topic, key, value);
         }
     }
 

@@ -43,6 +43,12 @@ public enum ProtocolVersion {
         return this != V8;
     }
 
+    /** Whether the node takes {@code read}, and a write with ranges, jobs, events or the removal of a prefix. */
+    @MixedWith(Level.V0_6)
+    public boolean knowsTransactions() {
+        return this != V8;
+    }
+
     /** Whether a key may tell which of its fields its class fixes. */
     @MixedWith(Level.V0_6)
     public boolean knowsKeyTypes() {

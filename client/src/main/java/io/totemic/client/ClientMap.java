@@ -12,13 +12,12 @@ import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Edit;
 import io.totemic.clientprotocol.MapCall;
 import io.totemic.clientprotocol.ProtocolVersion;
-import io.totemic.map.BlockingCall;
 import io.totemic.map.Changes;
-import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
+import io.totemic.map.Excerpt;
 import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Range;
@@ -27,8 +26,12 @@ import io.totemic.map.RecentEntries;
 import io.totemic.map.Refusals;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
+import io.totemic.map.Wanted;
+import io.totemic.map.Work;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Message;
+import io.totemic.map.data.Span;
 import io.totemic.map.data.Stored;
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
@@ -36,14 +39,22 @@ import io.totemic.replicated.Place;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -96,20 +107,20 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         if (!codec.keepsPrefixes()) {
             return MapStore.super.countPrefix(prefix);
         }
-        final Bytes bytes = codec.bytesOfPrefix(prefix);
-        final Terms terms = calls.terms();
+        return calls.callBack(count(codec.bytesOfPrefix(prefix), calls.terms()), size -> size);
+    }
+
+    CompletableFuture<Integer> count(final Bytes prefix, final Terms terms) {
         @MixedWith(Level.V0_6)
         final AtomicBoolean isCounted = new AtomicBoolean();
         final Lane.Draft count = (session, ms) -> {
             isCounted.set(session.version.knowsRanges());
-            return new MapCall.Count(name, calls.mayCreate(), ms, isCounted.get() ? EncodedKey.exactly(bytes) : null);
+            return new MapCall.Count(name, calls.mayCreate(), ms, isCounted.get() ? EncodedKey.exactly(prefix) : null);
         };
-        return calls.callBack(
-                read(bytes.length(), terms, count, Answer.Entries::size)
-                        .thenCompose(size -> isCounted.get()
-                                ? CompletableFuture.completedFuture(size)
-                                : list(bytes, null, terms).thenApply(all -> all.entries.size())),
-                size -> size);
+        return read(prefix.length(), terms, count, Answer.Entries::size)
+                .thenCompose(size -> isCounted.get()
+                        ? CompletableFuture.completedFuture(size)
+                        : list(prefix, null, terms).thenApply(all -> all.entries.size()));
     }
 
     @Override
@@ -152,6 +163,64 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                 found -> noted(key, found));
     }
 
+    /**
+     * Reads what transactions want, at one moment.
+     *
+     * @param turnMs null unless the other writers are to give way first
+     */
+    CompletableFuture<Excerpt> fetch(
+            final Wanted wanted, final boolean isLocal, final Integer turnMs, final Terms terms) {
+        final List<EncodedKey> keys = List.copyOf(wanted.keys().values());
+        final List<Wanted.Page> pages = List.copyOf(wanted.pages());
+        final long bytes = keys.stream().mapToLong(key -> key.bytes().length()).sum()
+                + pages.stream().mapToLong(page -> page.span().bytes()).sum();
+        final Lane.Draft read = (session, ms) -> new MapCall.Read(
+                name,
+                calls.mayCreate(),
+                ms,
+                keys,
+                pages.stream().map(MapCall.PageField::of).toList(),
+                isLocal,
+                turnMs == null ? null : session.id,
+                turnMs);
+        return ifTransactionsAreKnown(() -> calls.call(
+                lane,
+                Lane.Kind.REPEATABLE,
+                bytes,
+                terms,
+                read,
+                answer -> excerptOf(keys, pages, (Answer.Excerpt) answer)));
+    }
+
+    private static Excerpt excerptOf(
+            final List<EncodedKey> keys, final List<Wanted.Page> pages, final Answer.Excerpt answer) {
+        final Map<Bytes, Optional<Stored>> entries = new HashMap<>();
+        keys.forEach(key -> entries.put(key.bytes(), Optional.empty()));
+        answer.entries().forEach(item -> entries.put(item.key().bytes(), Optional.of(Answer.Item.toStored(item))));
+        final Map<Span, Excerpt.Part> parts = new LinkedHashMap<>();
+        for (int i = 0; i < pages.size(); i++) {
+            final Answer.RangePart range = answer.ranges().get(i);
+            final SortedMap<Bytes, Stored> first = new TreeMap<>();
+            range.entries().forEach(item -> first.put(item.key().bytes(), Answer.Item.toStored(item)));
+            parts.merge(
+                    pages.get(i).span(),
+                    new Excerpt.Part(range.count(), first),
+                    BinaryOperator.maxBy(
+                            Comparator.comparingInt(part -> part.first().size())));
+        }
+        return new Excerpt(entries, parts);
+    }
+
+    /** A node of 0.6 would refuse the whole batch, with the calls of other threads. */
+    @MixedWith(Level.V0_6)
+    private <T> CompletableFuture<T> ifTransactionsAreKnown(final Supplier<CompletableFuture<T>> call) {
+        final Session session = calls.attachment.session();
+        return session == null || session.version.knowsTransactions()
+                ? call.get()
+                : CompletableFuture.failedFuture(new CompletionException(new NotDoneException(
+                        Reason.REFUSED, "transactions and removePrefix need release 0.7: upgrade the keepers first")));
+    }
+
     @MixedWith(Level.V0_6)
     private static EncodedKey keyFor(final ProtocolVersion version, final EncodedKey key) {
         return version.knowsKeyTypes() ? key : key.untyped();
@@ -177,7 +246,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
         return snapshotOf(Listing.Extent.of(ALL_KEYS), terms);
     }
 
-    private CompletableFuture<Snapshot<K, V>> snapshotOf(final Listing.Extent extent, final Terms terms) {
+    CompletableFuture<Snapshot<K, V>> snapshotOf(final Listing.Extent extent, final Terms terms) {
         return listRest(extent, null, terms, new Listing())
                 .thenApply(all -> new Snapshot<>(() -> all.entries, all.place(), Role.SERVING, codec));
     }
@@ -226,6 +295,12 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     CompletableFuture<MapResult> write(final EncodedWrites writes, final Terms terms) {
+        return writes.extras().needTransactions(writes.changes())
+                ? ifTransactionsAreKnown(() -> send(writes, terms))
+                : send(writes, terms);
+    }
+
+    private CompletableFuture<MapResult> send(final EncodedWrites writes, final Terms terms) {
         return writes.isComplete()
                 ? calls.call(
                         lane, Lane.Kind.WRITE, writes.bytes(), terms, draftOf(writes), answer -> noted(writes, answer))
@@ -286,8 +361,21 @@ final class ClientMap<K, V> implements MapStore<K, V> {
                     !writes.hasChosenVersions(),
                     MapCall.FenceField.of(writes.fence(), session.version),
                     writes.spareRevisions() == 0 ? null : writes.spareRevisions(),
-                    null);
+                    null,
+                    writes.extras().ranges().stream()
+                            .map(MapCall.RangeField::of)
+                            .toList(),
+                    fieldsOf(writes, Message.Kind.JOB, MapCall.JobField::of),
+                    fieldsOf(writes, Message.Kind.EVENT, MapCall.EventField::of));
         };
+    }
+
+    private <F> List<F> fieldsOf(
+            final EncodedWrites writes, final Message.Kind kind, final BiFunction<Message, Boolean, F> field) {
+        return writes.extras().messages().stream()
+                .filter(message -> message.kind() == kind)
+                .map(message -> field.apply(message, calls.createsStates))
+                .toList();
     }
 
     private MapResult noted(final EncodedWrites writes, final Answer answer) {
@@ -299,6 +387,9 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     private static MapResult resultOf(final Answer answer, final boolean wantsFormer) {
         if (answer instanceof Answer.StaleToken stale) {
             return new MapResult.Stale(stale.latest());
+        }
+        if (answer instanceof Answer.RangeChanged changed) {
+            return new MapResult.RangeChanged(changed.range());
         }
         if (answer instanceof Answer.Unmet unmet) {
             return new MapResult.Unmet(unmet.change(), Answer.Item.toStored(unmet.current()));
@@ -312,10 +403,18 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     @Override
-    public <T> CompletionStage<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
-        final EncodedKey encoded = key.get();
-        return calls.callBack(
-                calls.write(terms -> updates.add(encoded, terms, Optional.empty(), function)), result -> result);
+    public <T> CompletionStage<T> transact(final Work<T> work) {
+        return calls.callBack(calls.write(terms -> updates.add(work, terms, Optional.empty())), result -> result);
+    }
+
+    @Override
+    public <T> T transactAndWait(final Work<T> work, final Optional<PendingWrite> write) {
+        return blocking(ChronoUnit.FOREVER.getDuration(), write).transact(work);
+    }
+
+    @Override
+    public Object identity() {
+        return this;
     }
 
     @Override
@@ -324,7 +423,7 @@ final class ClientMap<K, V> implements MapStore<K, V> {
     }
 
     @Override
-    public BlockingCall<K, V> blocking(final Duration limit, final Optional<PendingWrite> write) {
+    public RemoteCall<K, V> blocking(final Duration limit, final Optional<PendingWrite> write) {
         return new RemoteCall<>(this, calls.terms(limit, true, write.orElse(PendingWrite.UNGUARDED)));
     }
 

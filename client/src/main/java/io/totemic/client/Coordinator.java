@@ -15,6 +15,7 @@ import io.totemic.lock.LeaderElection;
 import io.totemic.lock.LockTable.Mode;
 import io.totemic.lock.Locks;
 import io.totemic.map.SharedMap;
+import io.totemic.map.SharedStore;
 import io.totemic.queue.WorkQueue;
 import io.totemic.topic.Topic;
 import java.time.Duration;
@@ -71,6 +72,14 @@ public interface Coordinator extends AutoCloseable {
      * @throws IllegalArgumentException if it is open with other types
      */
     <K, V> SharedMap<K, V> map(String name, Class<K> keys, Class<V> values);
+
+    /**
+     * The store of this name, whose maps one transaction can change together. Later calls return the same object, until
+     * it is closed.
+     *
+     * @throws IllegalArgumentException if a map of this name is open
+     */
+    SharedStore store(String name);
 
     /**
      * The durable topic of this name, which retains up to 16 MiB unless it was given other bounds. Later calls

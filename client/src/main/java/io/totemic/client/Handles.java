@@ -7,6 +7,7 @@ package io.totemic.client;
 import io.totemic.annotation.InternalApi;
 import io.totemic.async.SharedHandle;
 import io.totemic.map.TypedMap;
+import io.totemic.map.TypedStore;
 import io.totemic.queue.TypedQueue;
 import io.totemic.replicated.StateKind;
 import io.totemic.topic.TypedTopic;
@@ -56,6 +57,9 @@ public final class Handles {
     static SharedHandle sharingOf(final Object typed) {
         if (typed instanceof TypedMap<?, ?> map) {
             return map.sharing();
+        }
+        if (typed instanceof TypedStore store) {
+            return store.sharing();
         }
         return typed instanceof TypedQueue<?> queue ? queue.sharing() : ((TypedTopic<?>) typed).sharing();
     }

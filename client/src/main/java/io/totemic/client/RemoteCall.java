@@ -10,6 +10,8 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.Snapshot;
+import io.totemic.map.Work;
+import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import java.util.List;
@@ -43,6 +45,16 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
     }
 
     @Override
+    public Snapshot<K, V> readAtLeast(final Bytes prefix) {
+        return BlockingCall.await(store.snapshotOf(Listing.Extent.of(prefix), terms));
+    }
+
+    @Override
+    public int count(final Bytes prefix) {
+        return BlockingCall.await(store.count(prefix, terms));
+    }
+
+    @Override
     public MapResult write(final EncodedWrites writes) {
         return BlockingCall.await(store.write(writes, terms));
     }
@@ -60,8 +72,12 @@ record RemoteCall<K, V>(ClientMap<K, V> store, Terms terms) implements BlockingC
 
     @Override
     public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
+        return transact(Work.update(() -> key, function));
+    }
+
+    <T> T transact(final Work<T> work) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
-        final CompletableFuture<T> result = store.updates.add(key, terms, Optional.of(steps::add), function);
+        final CompletableFuture<T> result = store.updates.add(work, terms, Optional.of(steps::add));
         final var _ = result.whenComplete((value, failure) -> steps.add(() -> {}));
         try {
             while (!result.isDone()) {

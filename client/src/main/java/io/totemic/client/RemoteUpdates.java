@@ -5,17 +5,18 @@
 package io.totemic.client;
 
 import io.totemic.async.PendingWrite;
-import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
+import io.totemic.map.Excerpt;
+import io.totemic.map.FunctionCall;
 import io.totemic.map.FunctionLine;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionLines;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
-import io.totemic.map.data.Bytes;
-import io.totemic.map.data.Change;
-import io.totemic.map.data.Condition;
+import io.totemic.map.Wanted;
+import io.totemic.map.Work;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Reach;
 import io.totemic.map.data.Stored;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,20 +29,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The functions of a client for one map, in a {@link FunctionLine} for each key. A line that keeps losing against other
- * processes reserves its key. Only {@link #add} is safe from any thread; the rest is part of the loop.
+ * The functions of a client for one map, in their {@link FunctionLines}. A line that keeps losing against other
+ * processes reserves its keys. Only {@link #add} is safe from any thread; the rest is part of the loop.
  */
 final class RemoteUpdates {
     private static final int WAITING_MAX = 32_768;
 
-    /** {@code nested} is 0 for the lines that calls share. */
-    private record LineName(Bytes key, KeyFunction.Kind kind, long nested) {}
-
-    private record Caller<T>(CompletableFuture<T> result) implements KeyFunction.Caller<T> {
+    private record Caller<T>(CompletableFuture<T> result) implements FunctionCall.Caller<T> {
         @Override
         public boolean hasGivenUp() {
             return result.isDone();
@@ -68,35 +65,38 @@ final class RemoteUpdates {
 
     /** Connects one line with the node. */
     private final class Port implements FunctionLine.Port {
-        private final FunctionLine line = new FunctionLine(this, false);
-        private final LineName name;
-        private final EncodedKey key;
+        private final FunctionLine line;
 
-        /** The entry as the last answer has shown it; null if there is none. */
-        private Stored known;
+        /** The entries as the last answer has shown them. */
+        private Excerpt known = Excerpt.NONE;
 
-        private CompletableFuture<Optional<Stored>> reading = CompletableFuture.completedFuture(Optional.empty());
+        private CompletableFuture<Excerpt> reading = CompletableFuture.completedFuture(known);
 
-        /** Until when the turn that this line has received may last. */
+        /** Until when the turn that this line has received may last, at which keys, and after how many losses. */
         private long turnUntilNs;
 
-        private Port(final LineName name, final EncodedKey key) {
-            this.name = name;
-            this.key = key;
+        private Reach reserved = Reach.NONE;
+        private int lossesAtTurn;
+        private boolean isClosed;
+
+        private Port(final FunctionLine line) {
+            this.line = line;
         }
 
         @Override
-        public void obtain(final KeyFunction<?> first, final boolean needsRead) {
+        public void obtain(final FunctionCall<?> first, final boolean needsRead) {
             final Terms terms = open.get(first).terms;
-            if (equals(reserver) && nowNs() - turnUntilNs >= 0) {
+            final Wanted wanted = line.wanted();
+            final boolean isTurnTooNarrow = line.losses() > lossesAtTurn && !reserved.covers(wanted.reach());
+            if (equals(reserver) && (nowNs() - turnUntilNs >= 0 || isTurnTooNarrow)) {
                 reserver = null;
             }
             if (line.wantsTurn() && !equals(reserver) && mayReserve()) {
-                reserve(terms);
-            } else if (needsRead) {
-                read(terms);
+                reserve(wanted, terms);
+            } else if (needsRead || !known.covers(wanted)) {
+                read(wanted, needsRead, terms);
             } else {
-                line.onEntry(known);
+                line.onEntries(known);
             }
         }
 
@@ -107,43 +107,65 @@ final class RemoteUpdates {
         }
 
         /** The call waits for half of its remaining time at most, and then goes on without a turn. */
-        private void reserve(final Terms terms) {
+        private void reserve(final Wanted wanted, final Terms terms) {
             wantingTurn.remove(this);
             reserver = this;
+            reserved = wanted.reach();
+            lossesAtTurn = line.losses();
             final int turnMs = line.turnMs();
             final long nowNs = nowNs();
             final Terms shorter = new Terms(nowNs + (terms.deadlineNs() - nowNs) / 2, terms.isBlocking());
+            line.onReading();
             await(
-                    store.reserve(key, turnMs, shorter),
+                    line.key()
+                            .map(key -> excerptOf(key, store.reserve(key, turnMs, shorter)))
+                            .orElseGet(() -> store.fetch(wanted, false, turnMs, shorter)),
                     found -> {
                         turnUntilNs = nowNs() + TimeUnit.MILLISECONDS.toNanos(turnMs);
                         onRead(found);
                     },
                     refusal -> {
                         reserver = null;
-                        read(terms);
+                        read(wanted, true, terms);
                     });
         }
 
-        private void read(final Terms terms) {
+        /** The node's own copy saves a round, and the conditions of the write make up for its age. */
+        private void read(final Wanted wanted, final boolean mustBeLatest, final Terms terms) {
+            if (mustBeLatest || line.key().isPresent()) {
+                line.onReading();
+            } else {
+                line.onOutdated();
+            }
             await(
-                    store.get(key, terms),
+                    line.key()
+                            .map(key -> excerptOf(key, store.get(key, terms)))
+                            .orElseGet(() -> store.fetch(wanted, !mustBeLatest, null, terms)),
                     this::onRead,
-                    refusal -> line.onNoEntry(refusal.reason(), refusal.explanation()));
+                    refusal -> line.onNoEntries(refusal.reason(), refusal.explanation()));
         }
 
-        private void onRead(final Optional<Stored> found) {
-            known = found.orElse(null);
-            line.onEntry(known);
+        /** An update uses the calls for one key, which release 0.6 has too. */
+        private CompletableFuture<Excerpt> excerptOf(
+                final EncodedKey key, final CompletableFuture<Optional<Stored>> read) {
+            final CompletableFuture<Excerpt> found =
+                    read.thenApply(entry -> Excerpt.of(key.bytes(), entry.orElse(null)));
+            final var _ = found.whenComplete((excerpt, failure) -> read.cancel(false));
+            return found;
+        }
+
+        private void onRead(final Excerpt found) {
+            known = found;
+            line.onEntries(known);
         }
 
         private void await(
-                final CompletableFuture<Optional<Stored>> read,
-                final Consumer<Optional<Stored>> onFound,
+                final CompletableFuture<Excerpt> read,
+                final Consumer<Excerpt> onFound,
                 final Consumer<NotDoneException> onRefused) {
             reading = read;
             final var _ = read.whenComplete((found, failure) -> soon(() -> {
-                if (!equals(ports.get(name))) {
+                if (isClosed) {
                     return;
                 }
                 if (failure == null) {
@@ -155,8 +177,7 @@ final class RemoteUpdates {
         }
 
         @Override
-        public FunctionLine.Attempt write(
-                final Change change, final List<KeyFunction<?>> writers, final int spareRevisions) {
+        public FunctionLine.Attempt write(final EncodedWrites writes, final List<FunctionCall<?>> writers) {
             final List<Terms> all =
                     writers.stream().map(each -> open.get(each).terms).toList();
             final long nowNs = nowNs();
@@ -168,9 +189,8 @@ final class RemoteUpdates {
                                     .orElseThrow(),
                     all.get(0).isBlocking(),
                     PendingWrite.ofAll(all.stream().map(Terms::write).toList()));
-            final CompletableFuture<MapResult> sent =
-                    store.write(EncodedWrites.of(key, change).sparing(spareRevisions), shared);
-            final var _ = sent.whenComplete((result, failure) -> soon(() -> onOutcome(change, result, failure)));
+            final CompletableFuture<MapResult> sent = store.write(writes, shared);
+            final var _ = sent.whenComplete((result, failure) -> soon(() -> onOutcome(writes, result, failure)));
             return new FunctionLine.Attempt() {
                 @Override
                 public boolean mayBeMade() {
@@ -184,15 +204,15 @@ final class RemoteUpdates {
             };
         }
 
-        private void onOutcome(final Change change, final MapResult result, final Throwable failure) {
+        private void onOutcome(final EncodedWrites writes, final MapResult result, final Throwable failure) {
             if (result instanceof MapResult.Written written) {
                 leaveTurns();
-                known = change.value() == null
-                        ? null
-                        : new Stored(change.value(), written.version(), Stored.NEVER, null);
+                known = Excerpt.after(writes, written.version());
                 line.onWritten(written.version());
-            } else if (result instanceof MapResult.Unmet unmet) {
-                known = unmet.current();
+            } else if (result != null) {
+                known = result instanceof MapResult.Unmet unmet
+                        ? Excerpt.of(writes.changes().get(unmet.change()).key(), unmet.current())
+                        : Excerpt.NONE;
                 line.onUnmet();
             } else {
                 final NotDoneException refusal = refusalOf(failure, Reason.UNKNOWN);
@@ -206,17 +226,20 @@ final class RemoteUpdates {
         }
 
         @Override
-        public void onAnswered(final KeyFunction<?> function) {
+        public void onAnswered(final FunctionCall<?> function) {
             open.remove(function).cancelTimer.run();
         }
 
         @Override
         public void close() {
-            ports.remove(name);
+            isClosed = true;
             reading.cancel(false);
             if (equals(reserver)) {
-                // Any write to the key ends the turn.
-                final var _ = store.write(EncodedWrites.check(key.bytes(), Condition.ANY), store.calls.terms());
+                // A write to the key ends the turn of an update, and an empty one that of any keys.
+                final var _ = store.write(
+                        EncodedWrites.naming(
+                                line.key().map(EncodedKey::bytes).stream().toList()),
+                        store.calls.terms());
             }
             leaveTurns();
         }
@@ -244,14 +267,12 @@ final class RemoteUpdates {
 
     private final ClientMap<?, ?> store;
     private final Loop loop;
-    private final Map<LineName, Port> ports = new HashMap<>();
-    private final Map<KeyFunction<?>, Open> open = new HashMap<>();
+    private final FunctionLines lines = new FunctionLines(Port::new);
+    private final Map<FunctionCall<?>, Open> open = new HashMap<>();
     private final Set<Port> wantingTurn = new LinkedHashSet<>();
 
     /** The line that has the reservation of this client, or waits for it; null if none does. */
     private Port reserver;
-
-    private long lastNumber;
 
     RemoteUpdates(final ClientMap<?, ?> store) {
         this.store = store;
@@ -262,51 +283,39 @@ final class RemoteUpdates {
      * Completes on the loop. Cancelling the future withdraws the call.
      *
      * @param waitingThread runs the function of a blocking call; empty for other calls
-     * @param function receives null if there is no entry
      */
-    <T> CompletableFuture<T> add(
-            final EncodedKey key,
-            final Terms terms,
-            final Optional<Executor> waitingThread,
-            final Function<Stored, Decision<T>> function) {
+    <T> CompletableFuture<T> add(final Work<T> work, final Terms terms, final Optional<Executor> waitingThread) {
         final CompletableFuture<T> result = new CompletableFuture<>();
-        final KeyFunction<T> call = new KeyFunction<>(function, waitingThread, new Caller<>(result));
-        loop.run(() -> admit(key, terms, call, result));
+        final FunctionCall<T> call = new FunctionCall<>(work, waitingThread, new Caller<>(result));
+        loop.run(() -> admit(terms, call, result));
         return result;
     }
 
-    private void admit(
-            final EncodedKey key, final Terms terms, final KeyFunction<?> function, final CompletableFuture<?> result) {
+    private void admit(final Terms terms, final FunctionCall<?> function, final CompletableFuture<?> result) {
         if (open.size() >= WAITING_MAX && !function.isBlocking()) {
             function.fail(Reason.NOT_READY, WAITING_MAX + " updates are pending: wait for earlier ones");
             return;
         }
-        final long nested = function.kind() == KeyFunction.Kind.NESTED ? ++lastNumber : 0;
-        final FunctionLine line = ports.computeIfAbsent(
-                        new LineName(key.bytes(), function.kind(), nested), name -> new Port(name, key))
-                .line;
         final Open call = new Open(terms);
         open.put(function, call);
         call.cancelTimer = loop.at(terms.deadlineNs(), () -> {
-            if (line.awaitsPort(function)) {
+            if (lines.lineOf(function).filter(line -> line.awaitsPort(function)).isPresent()) {
                 // The request ends at about this time too, and knows better what became of it.
-                call.cancelTimer = loop.after(Attachment.GRACE, () -> expire(line, function));
+                call.cancelTimer = loop.after(Attachment.GRACE, () -> expire(function));
             } else {
-                expire(line, function);
+                expire(function);
             }
         });
         final var _ = result.whenComplete((value, failure) -> {
             if (result.isCancelled()) {
-                loop.run(() -> expire(line, function));
+                loop.run(() -> expire(function));
             }
         });
-        line.add(function);
+        lines.add(function, function.key());
     }
 
-    private void expire(final FunctionLine line, final KeyFunction<?> function) {
-        if (open.containsKey(function)) {
-            line.expire(function, Reason.NOT_READY, line.whyLate(function));
-        }
+    private void expire(final FunctionCall<?> function) {
+        lines.lineOf(function).ifPresent(line -> line.expire(function, Reason.NOT_READY, line.whyLate(function)));
     }
 
     private static NotDoneException refusalOf(final Throwable failure, final Reason otherwise) {

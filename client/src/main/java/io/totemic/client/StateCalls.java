@@ -44,7 +44,7 @@ final class StateCalls {
     /** Completes when the closed handles of the same state have made their last calls. */
     private final CompletableFuture<?> earlierHandles;
 
-    private final boolean createsStates;
+    final boolean createsStates;
 
     /** The value of {@link Clusters#changes} when the state has last answered. */
     private volatile int existedIn = NEVER;

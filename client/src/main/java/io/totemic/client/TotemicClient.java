@@ -34,7 +34,9 @@ import io.totemic.map.MapStore;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Refusals;
 import io.totemic.map.SharedMap;
+import io.totemic.map.SharedStore;
 import io.totemic.map.TypedMap;
+import io.totemic.map.TypedStore;
 import io.totemic.payload.PlainPayloads;
 import io.totemic.queue.QueueStore;
 import io.totemic.queue.TypedQueue;
@@ -287,6 +289,16 @@ public final class TotemicClient implements Coordinator {
                 types,
                 SharedMap::isClosed,
                 calls -> new TypedMap<>(calls.state.name(), store.apply(calls), activities, prefix));
+    }
+
+    @Override
+    public SharedStore store(final String name) {
+        return open(MapStore.KIND, name, List.of(SharedStore.class), SharedStore::isClosed, calls -> {
+            final var whole =
+                    new ClientMap<>(calls, PlainPayloads.codecOf(PayloadType.of(String.class)), PayloadCodec.BYTES);
+            return new TypedStore(
+                    new TypedMap<>(calls.state.name(), whole, activities, prefix), PlainPayloads::codecOf);
+        });
     }
 
     @Override

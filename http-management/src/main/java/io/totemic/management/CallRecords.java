@@ -138,7 +138,9 @@ final class CallRecords {
     }
 
     private static boolean isMeantToWait(final Call call) {
-        return ClientRoutes.waitsForNews(call) || call instanceof MapCall.Reserve;
+        return ClientRoutes.waitsForNews(call)
+                || call instanceof MapCall.Reserve
+                || (call instanceof MapCall.Read read && read.turnMs() != null);
     }
 
     static Outcome outcomeOf(final Answer answer) {
@@ -154,6 +156,10 @@ final class CallRecords {
         if (answer instanceof Answer.SessionEnded) {
             return Outcome.SESSION_ENDED;
         }
-        return answer instanceof Answer.Unmet || answer instanceof Answer.StaleToken ? Outcome.UNMET : Outcome.DONE;
+        return answer instanceof Answer.Unmet
+                        || answer instanceof Answer.RangeChanged
+                        || answer instanceof Answer.StaleToken
+                ? Outcome.UNMET
+                : Outcome.DONE;
     }
 }

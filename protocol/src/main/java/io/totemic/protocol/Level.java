@@ -92,6 +92,12 @@ public enum Level {
         return this != V0_6;
     }
 
+    /** Whether a write to a map can have conditions on ranges, remove a prefix, and carry jobs and events. */
+    @MixedWith(V0_6)
+    public boolean hasTransactions() {
+        return this != V0_6;
+    }
+
     /** Whether a state that goes on from the disks alone skips the places that reverted disks may have lost. */
     @MixedWith(V0_6)
     public boolean skipsPlacesOnResume() {

@@ -6,7 +6,10 @@ package io.totemic.map.data;
 
 import io.totemic.protocol.Level;
 import io.totemic.protocol.MixedWith;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A change of one entry.
@@ -23,6 +26,24 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
     /** A change that writes no lifetime. */
     public static Change of(final Bytes key, final Condition condition, final Action action, final Bytes value) {
         return new Change(key, condition, action, value, FOR_EVER, false);
+    }
+
+    public static Change removalOfPrefix(final Bytes prefix) {
+        return of(prefix, Condition.ANY, Action.REMOVE_PREFIX, null);
+    }
+
+    /** The keys that these changes write or check. */
+    public static Reach reachOf(final List<Change> changes) {
+        final Set<Bytes> keys = new LinkedHashSet<>();
+        final List<Span> spans = new ArrayList<>(0);
+        for (final Change change : changes) {
+            if (change.action == Action.REMOVE_PREFIX) {
+                spans.add(Span.of(change.key));
+            } else {
+                keys.add(change.key);
+            }
+        }
+        return new Reach(keys, spans);
     }
 
     /** Whether one of these changes may write an entry that time removes. */
@@ -85,7 +106,9 @@ public record Change(Bytes key, Condition condition, Action action, Bytes value,
         /** Writes the value. An entry that exists keeps its lifetime. */
         PUT_KEEPING_LIFETIME,
         /** Adds the value to that of the entry, or to 0; see {@link Sums}. An entry that exists keeps its lifetime. */
-        ADD;
+        ADD,
+        /** Removes all entries whose keys begin with the key of the change. */
+        REMOVE_PREFIX;
 
         /** Whether a change with this action has a value. */
         public boolean hasValue() {

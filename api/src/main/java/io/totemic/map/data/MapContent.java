@@ -23,10 +23,7 @@ public interface MapContent {
 
     /** How many keys begin with these bytes. */
     default int countStartingWith(final Bytes prefix) {
-        return prefix.endOfPrefix()
-                .map(end -> entries().subMap(prefix, end))
-                .orElseGet(() -> entries().tailMap(prefix))
-                .size();
+        return Span.of(prefix).in(entries()).size();
     }
 
     default Spellings spellings() {

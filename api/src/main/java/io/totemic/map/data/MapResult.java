@@ -33,6 +33,13 @@ public sealed interface MapResult {
     record Unmet(int change, Stored current) implements MapResult {}
 
     /**
+     * Nothing was changed, because a {@link RangeCondition} does not hold.
+     *
+     * @param range index of the first such condition
+     */
+    record RangeChanged(int range) implements MapResult {}
+
+    /**
      * Nothing was changed, because the fence of the write has seen a later token.
      *
      * @param latest that token

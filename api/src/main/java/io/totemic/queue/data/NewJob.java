@@ -5,6 +5,7 @@
 package io.totemic.queue.data;
 
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Message;
 
 /**
  * A job as its producer describes it.
@@ -56,6 +57,17 @@ public record NewJob(String id, Bytes value, int delayS, Long atMs, String sched
     /** A job that replaces none, and has no context. */
     public NewJob(final String id, final Bytes value, final int delayS, final Long atMs, final String schedule) {
         this(id, value, delayS, atMs, schedule, false, "");
+    }
+
+    /** The job that a transaction has put. */
+    public static NewJob of(final Message message) {
+        return new NewJob(
+                message.key(), message.value(), message.delayS(), message.atMs(), null, false, message.context());
+    }
+
+    /** For a job that is not repeated, and replaces none. */
+    public Message toMessage(final String queue) {
+        return new Message(Message.Kind.JOB, queue, id, value, delayS, atMs, context);
     }
 
     /** The part that the first edition of the rules knows. */

@@ -418,10 +418,9 @@ final class GatewayActor extends AbstractBehavior<GatewaySignal> {
         final Optional<SessionId> closed =
                 call instanceof SessionCall.CloseSession close ? SessionId.parse(close.session()) : Optional.empty();
         if (call instanceof Call.ToState toState) {
-            states.find(toState.state())
-                    .ifPresentOrElse(
-                            state -> stateCalls.make(question, state, Optional.ofNullable(session), link, arrivedNs),
-                            () -> states.refuseAbsent(question, toState));
+            states.findOrRefuse(question, toState)
+                    .ifPresent(
+                            state -> stateCalls.make(question, state, Optional.ofNullable(session), link, arrivedNs));
         } else if (call instanceof SessionCall.OpenSession open) {
             question.answer(sessions.refusalOfSession(question.rights())
                     .orElseGet(() -> sessions.open(open, question.rights(), clock.nowNs())));

@@ -51,6 +51,12 @@ public record Rights(String name, List<Call.Access> grants, int statesMax, boole
             return Optional.of("a token without limits may not destroy: use the token of operators, or one whose line"
                     + " in the node's --client-token-file has name= and write=, as in TOKEN name=admin write=*");
         }
+        for (final Call.Recipient recipient : call.recipients()) {
+            if (!mayWrite(recipient.state().name())) {
+                return Optional.of(
+                        refusalOf(new Call.Access(true, recipient.state().name())));
+            }
+        }
         return call.access().filter(wanted -> !allow(wanted)).map(this::refusalOf);
     }
 

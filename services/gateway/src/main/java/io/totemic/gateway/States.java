@@ -113,14 +113,41 @@ final class States {
         if (table.isPresent()) {
             return prepareTable(table.get(), question, nowNs);
         }
-        if (question.call() instanceof Call.ToState call && find(call.state()).isEmpty()) {
-            if (question.mayCreate() && keeping.isPresent() && hasRoomFor(question, call.state(), nowNs)) {
-                keep(call.state().group(), question);
-            }
-            return question.isAnswered();
+        if (!(question.call() instanceof Call.ToState call)) {
+            return true;
         }
-        return !(question.call() instanceof Call.ToState call)
-                || obstacleOf(call.state()).isEmpty();
+        boolean areOpen = open(call.state(), question.mayCreate(), question, nowNs);
+        if (areOpen || question.mayCreate()) {
+            for (final Call.Recipient recipient : call.recipients()) {
+                areOpen &= question.isAnswered() || open(recipient.state(), recipient.create(), question, nowNs);
+            }
+        }
+        return areOpen ? obstacleOf(call.state()).isEmpty() : question.isAnswered();
+    }
+
+    /** Returns whether the state is open. Otherwise a keeper is asked for it, if it may be created. */
+    private boolean open(final StateName state, final boolean mayCreate, final Question question, final long nowNs) {
+        if (find(state).isPresent()) {
+            return true;
+        }
+        if (mayCreate && keeping.isPresent() && hasRoomFor(question, state, nowNs)) {
+            keep(state.group(), question);
+        }
+        return false;
+    }
+
+    /** The state of the call. If that or one of its recipients is absent, the question is refused. */
+    Optional<OpenState> findOrRefuse(final Question question, final Call.ToState call) {
+        final Optional<OpenState> state = find(call.state());
+        if (state.isEmpty()) {
+            refuseAbsent(question, call.state(), question.mayCreate());
+        }
+        for (final Call.Recipient recipient : call.recipients()) {
+            if (find(recipient.state()).isEmpty()) {
+                refuseAbsent(question, recipient.state(), recipient.create());
+            }
+        }
+        return state.filter(found -> !question.isAnswered());
     }
 
     private static Optional<StateName> tableOf(final Call call) {
@@ -222,25 +249,23 @@ final class States {
     }
 
     /** Answers a call whose state has not appeared. */
-    void refuseAbsent(final Question question, final Call.ToState call) {
+    private void refuseAbsent(final Question question, final StateName state, final boolean mayCreate) {
         final ReplicaRegistry registry = NodeServices.of(node).registry();
-        final Optional<String> delay =
-                registry.reasonOf(call.state().group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
-        if (call.state().isTable()) {
-            question.refuse(Refusal.STATE_NOT_SERVING, call.state() + " is being opened");
+        final Optional<String> delay = registry.reasonOf(state.group()).or(() -> registry.reasonOf(Keeping.KEEPERS));
+        if (state.isTable()) {
+            question.refuse(Refusal.STATE_NOT_SERVING, state + " is being opened");
         } else if (keeping.isEmpty()) {
             question.refuse(
                     Refusal.STATE_NOT_OPEN,
-                    call.state() + " is not open on node " + node.self() + ", which is no keeper: open the "
-                            + call.state().kind().noun()
+                    state + " is not open on node " + node.self() + ", which is no keeper: open the "
+                            + state.kind().noun()
                             + " in its application, or set totemic.keep: yes in the corosync.conf of a daemon");
-        } else if (question.mayCreate() || delay.isPresent()) {
+        } else if (mayCreate || delay.isPresent()) {
             question.refuse(
                     Refusal.STATE_NOT_SERVING,
-                    call.state() + " is being opened"
-                            + delay.map(why -> ": " + why).orElse(""));
+                    state + " is being opened" + delay.map(why -> ": " + why).orElse(""));
         } else {
-            question.refuse(Refusal.NO_SUCH_STATE, call.state() + " does not exist, or was destroyed");
+            question.refuse(Refusal.NO_SUCH_STATE, state + " does not exist, or was destroyed");
         }
     }
 

@@ -95,6 +95,10 @@ final class ClientCallsTarget implements FuzzTarget {
                  {"call":"get-leader","election":"e"},
                  {"call":"reserve","map":"m","session":"s","key":"a","turnMs":1500},
                  {"call":"set-limits","state":"topic/t","bytes":4194304,"events":9,"ageSeconds":60},
+                 {"call":"read","map":"m","keys":["a"],"ranges":[{"prefix":"a","after":"b","limit":2}],"local":true},
+                 {"call":"write","map":"m","changes":[{"key":"a/","action":"REMOVE_PREFIX"}],
+                  "ranges":[{"prefix":"a","through":"b","count":1,"newest":"00000000000000010000000000000002"}],
+                  "jobs":[{"queue":"q","value":7,"delaySeconds":1}],"events":[{"topic":"t","key":"k","value":7}]},
                  {"call":"get-limits","state":"map/m"}]
                 """.getBytes(
                         StandardCharsets.UTF_8));

@@ -5,6 +5,8 @@
 package io.totemic.map.core;
 
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.RangeCondition;
+import io.totemic.map.data.Span;
 import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import java.util.AbstractMap;
@@ -92,6 +94,19 @@ final class EntryTree extends AbstractMap<Bytes, Stored> implements SortedMap<By
     Optional<Bytes> firstWrittenAfter(final Place place, final Bytes from) {
         return Optional.ofNullable(root.firstWrittenAfter(place, from.content()))
                 .map(Bytes::of);
+    }
+
+    /** Visits no subtree that is older than the condition, so a large range costs about as much as a small one. */
+    boolean meets(final RangeCondition range) {
+        final Place newest = range.newest();
+        return range.span().in(this).size() == range.count()
+                && (newest == null
+                        || (!isWrittenAfter(newest, range.span())
+                                && isWrittenAfter(new Place(newest.life(), newest.index() - 1), range.span())));
+    }
+
+    private boolean isWrittenAfter(final Place place, final Span span) {
+        return firstWrittenAfter(place, span.least()).filter(span::contains).isPresent();
     }
 
     /** How many keys of the whole tree are less than this one. */

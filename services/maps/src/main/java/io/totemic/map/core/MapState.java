@@ -10,6 +10,9 @@ import io.totemic.map.data.Condition;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Message;
+import io.totemic.map.data.RangeCondition;
+import io.totemic.map.data.Span;
 import io.totemic.map.data.Spellings;
 import io.totemic.map.data.Stored;
 import io.totemic.map.data.Sums;
@@ -53,6 +56,7 @@ public final class MapState implements MapContent, Timed {
             Padding.NONE,
             0,
             Fences.NONE,
+            Outbox.EMPTY,
             Notes.of(Spellings.NONE));
 
     /** What an entry with a lifetime needs more, for its place in an index. */
@@ -81,6 +85,7 @@ public final class MapState implements MapContent, Timed {
     private final Padding padding;
     private final long tick;
     private final Fences fences;
+    private final Outbox outbox;
     private final Notes notes;
 
     private MapState(
@@ -91,7 +96,9 @@ public final class MapState implements MapContent, Timed {
             final Padding padding,
             final long tick,
             final Fences fences,
+            final Outbox outbox,
             final Notes notes) {
+        this.outbox = outbox;
         this.fences = fences;
         this.entries = entries;
         this.endings = endings;
@@ -119,7 +126,8 @@ public final class MapState implements MapContent, Timed {
                 owned = owned.plus(entry.getKey());
             }
         }
-        return new MapState(EntryTree.of(entries), endings, owned, bytes, padding, tick, Fences.NONE, EMPTY.notes);
+        return new MapState(
+                EntryTree.of(entries), endings, owned, bytes, padding, tick, Fences.NONE, Outbox.EMPTY, EMPTY.notes);
     }
 
     /**
@@ -136,12 +144,21 @@ public final class MapState implements MapContent, Timed {
     }
 
     private MapState with(final Notes newNotes) {
-        return new MapState(entries, endings, owned, bytes, padding, tick, fences, newNotes);
+        return new MapState(entries, endings, owned, bytes, padding, tick, fences, outbox, newNotes);
     }
 
     /** The same entries behind these fences. */
     public MapState with(final Fences other) {
-        return new MapState(entries, endings, owned, bytes, padding, tick, other, notes);
+        return new MapState(entries, endings, owned, bytes, padding, tick, other, outbox, notes);
+    }
+
+    /** The same entries with these messages. */
+    public MapState with(final Outbox other) {
+        return new MapState(entries, endings, owned, bytes, padding, tick, fences, other, notes);
+    }
+
+    public Outbox outbox() {
+        return outbox;
     }
 
     /** The highest fencing tokens that calls have carried. */
@@ -170,10 +187,10 @@ public final class MapState implements MapContent, Timed {
         return entries;
     }
 
-    /** Size of the map: keys, values, and a constant for each entry and each fence. */
+    /** Size of the map: keys, values, and a constant for each entry, each fence and each waiting message. */
     @Override
     public long bytes() {
-        return bytes + fences.bytes();
+        return bytes + fences.bytes() + outbox.bytes();
     }
 
     /** About the memory that the map needs. */
@@ -316,7 +333,14 @@ public final class MapState implements MapContent, Timed {
                 return new Outcome(this, new MapResult.Unmet(i, current));
             }
         }
-        MapState next = this;
+        final List<RangeCondition> ranges = write.extras().ranges();
+        for (int i = 0; i < ranges.size(); i++) {
+            if (!entries.meets(ranges.get(i))) {
+                return new Outcome(this, new MapResult.RangeChanged(i));
+            }
+        }
+        final List<Message> messages = write.extras().messages();
+        MapState next = messages.isEmpty() ? this : with(outbox.plus(messages, write.carrier(), version));
         for (int i = 0; i < changes.size(); i++) {
             Change change = changes.get(i);
             if (change.action() == Change.Action.ADD) {
@@ -342,6 +366,9 @@ public final class MapState implements MapContent, Timed {
 
     private MapState with(
             final Change change, final GroupMember writer, final Place version, final boolean isCanonical) {
+        if (change.action() == Change.Action.REMOVE_PREFIX) {
+            return withoutPrefix(change.key(), version);
+        }
         final EntryTree.Slot slot = entries.slotOf(change.key());
         final Stored before = slot.value();
         final long endsAtTick = change.ticks() == Change.FOR_EVER ? Stored.NEVER : tick + change.ticks() + 1;
@@ -352,11 +379,24 @@ public final class MapState implements MapContent, Timed {
                 before == null
                         ? new Stored(change.value(), version, endsAtTick, owner)
                         : new Stored(change.value(), version, before.endsAtTick(), before.owner());
-            case REMOVE -> null;
+            case REMOVE, REMOVE_PREFIX -> null;
             case TOUCH -> before == null ? null : new Stored(before.value(), before.version(), endsAtTick, owner);
             case CHECK -> before;
         };
         return change.action() == Change.Action.CHECK ? this : replace(slot, after, isCanonical, version);
+    }
+
+    private MapState withoutPrefix(final Bytes prefix, final Place place) {
+        MapState left = this;
+        for (final Bytes key : Span.of(prefix).in(entries).keySet()) {
+            left = left.replace(left.entries.slotOf(key), null, false, place);
+        }
+        return left;
+    }
+
+    /** Forgets the messages that a recipient has. */
+    public Outcome forget(final MapCommand.Delivered delivered, final Place place) {
+        return new Outcome(with(outbox.without(delivered.group(), delivered.last())), new MapResult.Written(place));
     }
 
     /** The state with {@code after} in this slot, by the step at this place; null stands for no entry. */
@@ -408,6 +448,7 @@ public final class MapState implements MapContent, Timed {
                 newPadding,
                 tick,
                 fences,
+                outbox,
                 isVisible ? noted.afterChange(key, index, newBytes) : noted);
     }
 
@@ -426,7 +467,7 @@ public final class MapState implements MapContent, Timed {
             return new Outcome(this, new MapResult.Ticked(false));
         }
         MapState left = new MapState(
-                entries, endings, owned, bytes, padding, next.number(), fences, notes.atTick(next.number()));
+                entries, endings, owned, bytes, padding, next.number(), fences, outbox, notes.atTick(next.number()));
         while (!left.endings.isEmpty() && left.endings.first().tick() <= next.number()) {
             final Ending ending = left.endings.first();
             final EntryTree.Slot slot = left.entries.slotOf(ending.key());
@@ -441,7 +482,7 @@ public final class MapState implements MapContent, Timed {
 
     /** Gives the entries the versions that they have in a new life. */
     public MapState renumbered(final UnaryOperator<Place> places) {
-        MapState next = this;
+        MapState next = with(outbox.renumbered(places));
         for (final Map.Entry<Bytes, Stored> entry : entries.entrySet()) {
             final Stored moved = entry.getValue().renumbered(places);
             if (!moved.version().equals(entry.getValue().version())) {
@@ -479,7 +520,8 @@ public final class MapState implements MapContent, Timed {
         return other instanceof MapState state
                 && tick == state.tick
                 && entries.equals(state.entries)
-                && fences.equals(state.fences);
+                && fences.equals(state.fences)
+                && outbox.equals(state.outbox);
     }
 
     @Override

@@ -6,6 +6,7 @@ package io.totemic.map.core;
 
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
+import io.totemic.map.data.Reach;
 import io.totemic.map.data.Spellings;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.Place;
@@ -61,8 +62,9 @@ record Notes(
         final Hints.Turn turn = write.hints().turn();
         final List<Claim> line = new ArrayList<>(claims);
         line.removeIf(claim -> claim.isOf(writer, turn.ticket()));
-        if (turn.lengthMs() > 0 && line.size() < CLAIMS_MAX && !write.changes().isEmpty()) {
-            line.add(new Claim(write.changes().get(0).key(), writer, turn.ticket(), turn.lengthMs(), place));
+        if (turn.lengthMs() > 0 && line.size() < CLAIMS_MAX) {
+            final Reach reach = new Reach(Change.reachOf(write.changes()).keys(), turn.spans());
+            line.add(new Claim(reach, writer, turn.ticket(), turn.lengthMs(), place));
         }
         return List.copyOf(line);
     }

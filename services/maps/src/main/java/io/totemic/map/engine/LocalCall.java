@@ -14,11 +14,12 @@ import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
 import io.totemic.map.ForeignKeys;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.Snapshot;
+import io.totemic.map.Work;
 import io.totemic.map.data.MapResult;
 import io.totemic.map.data.Stored;
 import io.totemic.map.engine.MapSignal.CallRead;
@@ -125,14 +126,20 @@ final class LocalCall<K, V> implements BlockingCall<K, V> {
 
     @Override
     public <T> T update(final EncodedKey key, final Function<Stored, Decision<T>> function) {
+        return transact(Work.update(() -> key, function));
+    }
+
+    <T> T transact(final Work<T> work) {
         final BlockingQueue<Runnable> steps = new LinkedBlockingQueue<>();
-        final Sent<T> sent = sendWrite(
-                0,
-                (call, interest) -> new CallUpdate<>(
-                        () -> key,
-                        write.map(PendingWrite::scope),
-                        interest,
-                        new KeyFunction<>(function, Optional.of(steps::add), new LocalCaller<>(call))));
+        final Sent<T> sent = sendWrite(0, (call, interest) -> {
+            final FunctionCall<T> function = new FunctionCall<>(work, Optional.of(steps::add), new LocalCaller<>(call));
+            final Snapshot<K, V> local = calls.latest();
+            // An update may have to wait behind others on its key, which would change what it has seen.
+            if (work.key().isEmpty() && local.isServing()) {
+                function.rehearse(local.state());
+            }
+            return new CallUpdate<>(write.map(PendingWrite::scope), interest, function);
+        });
         final Reply<T> reply = sent.reply;
         final var _ = reply.whenComplete((result, failure) -> steps.add(() -> {}));
         try {

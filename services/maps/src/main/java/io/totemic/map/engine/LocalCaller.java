@@ -5,11 +5,11 @@
 package io.totemic.map.engine;
 
 import io.totemic.calls.PendingCalls;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionCall;
 import java.util.function.Supplier;
 
 /** The caller of a function on this node. */
-record LocalCaller<T>(PendingCalls.Call<T> call) implements KeyFunction.Caller<T> {
+record LocalCaller<T>(PendingCalls.Call<T> call) implements FunctionCall.Caller<T> {
 
     @Override
     public boolean hasGivenUp() {

@@ -24,6 +24,7 @@ import io.totemic.map.MapEngine;
 import io.totemic.map.MapStore;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
+import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.NotDone;
@@ -33,6 +34,7 @@ import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.ReplicatedMap.Watch;
 import io.totemic.map.ReplicatedMap.WriteAll;
 import io.totemic.map.Snapshot;
+import io.totemic.map.TypedMap;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
 import io.totemic.map.data.MapResult;
@@ -66,8 +68,10 @@ import io.totemic.spi.NodeServices;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -80,10 +84,12 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.apache.pekko.pattern.StatusReply;
 
 /** The map of one node: a replica of its state, and the clients and watchers on this node. */
 final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final NodeServices services;
+    private final String name;
     private final Runnable unreserve;
     private final Duration timeout;
 
@@ -102,6 +108,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     private final Updates<K, V> updates;
     private final Reservations<K, V> reservations;
     private final DuplicateLog duplicates;
+    private final AtomicLong stalled = new AtomicLong();
+    private final Relay<K, V> relay;
     private final List<MapCalls<K, V>> handles = new ArrayList<>();
     private MapEvents.Seen<K, V> latest = new MapEvents.Seen<>(Snapshot.nothing(), 0);
 
@@ -110,6 +118,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
 
     /** The role by which a refusal is explained: a new map has forgotten nothing. */
     private Role role = Role.SUSPENDED;
+
+    /** Null until an actor has sent a transaction. */
+    private TypedMap<K, V> ofActors;
 
     private boolean hasRing;
     private Optional<ServiceEnd> ended = Optional.empty();
@@ -139,6 +150,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             final Optional<Keeping.Note> kept,
             final Supplier<Runnable> reserve) {
         super(context);
+        this.name = name;
         unreserve = reserve.get();
         codec = settings.codec();
         final UnaryOperator<MapState> indexed = state -> codec.hasSpellings() ? state.indexedBy(codec::respell) : state;
@@ -157,7 +169,8 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                                 indexed.apply(MapState.EMPTY),
                                 limit::footprintOf,
                                 key -> codec.key(key),
-                                stored -> codec.value(stored)),
+                                stored -> codec.value(stored),
+                                stalled::get),
                         settings.replication().with(MapCodecs.COMMANDS, MapCodecs.states(indexed)),
                         Optional.of(MapCodecs.RESULTS),
                         settings.timeout(),
@@ -192,6 +205,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 timers, timeout, new Updates.Parts<>(context.getSelf(), clock, answers, reads, sender, turns));
         reservations = new Reservations<>(sender, turns, () -> latest.map());
         duplicates = new DuplicateLog(name, codec);
+        relay = new Relay<>(name, context.getSelf(), timers, replica, services.openStates(), stalled);
     }
 
     @Override
@@ -231,6 +245,10 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             begin(call.interest(), update(call));
         } else if (message instanceof MapSignal.UpdateStep<K, V> update) {
             update.step().run();
+        } else if (message instanceof ReplicatedMap.Transact<K, V, ?> call) {
+            transact(call);
+        } else if (message instanceof MapSignal.RelayStep<K, V> relayed) {
+            relayed.step().run();
         } else if (message instanceof MapSignal.ClientRead<K, V> call) {
             begin(call.interest(), readAfter(call.writer(), call.client()));
         } else if (message instanceof MapSignal.Reserve<K, V> call) {
@@ -262,15 +280,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         } else if (message instanceof ReadLocal<K, V> read) {
             read.replyTo().tell(latest.map());
         } else if (message instanceof Attach<K, V> attach) {
-            handles.add(attach.handle());
-            attach.handle().onAttached(codec, timeout, services.resources().terms());
-            attach.handle().pending().callBackOn(Callbacks.of(getContext().getSystem()), answers);
-            attach.handle().pending().shareMemory(services.budget().calls());
-            attach.handle().proxy.onAttached(moments);
-            attach.handle().show(latest.map());
-            attach.handle().showLimit(limit.storedBytes());
-            // A handle that comes after a destruction must not seem open.
-            ended.filter(ServiceEnd::isDestruction).ifPresent(attach.handle()::close);
+            attach(attach.handle());
         } else if (message instanceof MapSignal.Detach<K, V> detach) {
             handles.remove(detach.handle());
             detach.handle().pending().stop(MapCalls.CLOSED);
@@ -301,6 +311,33 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             replica.closing().handOver();
         }
         return replica.closing().isOver() ? Behaviors.stopped() : this;
+    }
+
+    private void attach(final MapCalls<K, V> handle) {
+        handles.add(handle);
+        handle.onAttached(codec, timeout, services.resources().terms());
+        handle.pending().callBackOn(Callbacks.of(getContext().getSystem()), answers);
+        handle.pending().shareMemory(services.budget().calls());
+        handle.proxy.onAttached(moments);
+        handle.show(latest.map());
+        handle.showLimit(limit.storedBytes());
+        // A handle that comes after a destruction must not seem open.
+        ended.filter(ServiceEnd::isDestruction).ifPresent(handle::close);
+    }
+
+    /** The transactions of actors go through a handle too, which bounds them and has threads for their functions. */
+    private <T> void transact(final ReplicatedMap.Transact<K, V, T> call) {
+        if (ofActors == null) {
+            final MapCalls<K, V> handle =
+                    new MapCalls<>(getContext().getSelf(), Optional.empty(), codec, timeout, (closed, isFirst) -> {});
+            attach(handle);
+            ofActors = new TypedMap<>(name, handle, services.activities(), services.prefix());
+        }
+        final TypedMap<K, V> map = ofActors;
+        map.transact(transaction -> Objects.requireNonNull(
+                        call.function().apply(transaction, map), "the result of a transaction of an actor"))
+                .whenComplete((result, failure) -> call.replyTo()
+                        .tell(failure == null ? StatusReply.success(result) : StatusReply.error(failure.getCause())));
     }
 
     private void onTyped(final EntryCodec<K, V> ofApplication) {
@@ -377,9 +414,9 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
     }
 
     private Runnable update(final CallUpdate<K, V> call) {
-        final EncodedKey key;
+        final Optional<EncodedKey> key;
         try {
-            key = call.key().get();
+            key = call.function().key();
         } catch (final RuntimeException e) {
             call.function().fail(Reason.REFUSED, Refusals.of(e).explanation());
             return () -> {};
@@ -408,7 +445,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
         }
         return gate.followWritesOf(
                 call.session(),
-                onAnswered -> reservations.add(call.session(), call.key(), call.turnMs(), reply -> {
+                onAnswered -> reservations.add(call.session(), call.reach(), call.turnMs(), reply -> {
                     onAnswered.run();
                     call.client().accept(reply);
                 }));
@@ -449,6 +486,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
             publish(MapCalls.suspended(latest.map()));
         }
         final ServiceEnd first = ended.orElseThrow();
+        relay.end();
         updates.end(first);
         reservations.end(first);
         replica.end(first);
@@ -484,6 +522,7 @@ final class MapActor<K, V> extends AbstractBehavior<Command<K, V>> {
                 onTurnsChanged();
             }
             duplicates.onState(view.state());
+            relay.onObserved(observation);
             reads.onObserved(observation);
         }
     }

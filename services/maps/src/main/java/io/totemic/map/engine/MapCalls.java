@@ -11,12 +11,11 @@ import io.totemic.calls.PendingCalls;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.Changes;
-import io.totemic.map.Decision;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.Entry;
 import io.totemic.map.EntryCodec;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionCall;
 import io.totemic.map.MapEngine;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
@@ -24,15 +23,14 @@ import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.Snapshot;
 import io.totemic.map.Subscription;
+import io.totemic.map.Work;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.MapResult;
-import io.totemic.map.data.Stored;
 import io.totemic.replicated.Place;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.StateLimits;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -125,7 +123,7 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     /** An ephemeral entry ends with the replica that has written it. */
     void onWrite(final List<Change> changes) {
         for (final Change change : changes) {
-            if (change != null && change.isOwned()) {
+            if (change.isOwned()) {
                 isBoundToActor = true;
             }
         }
@@ -322,27 +320,33 @@ final class MapCalls<K, V> implements MapEngine.LocalStore<K, V> {
     }
 
     @Override
-    public <T> Reply<T> update(final Supplier<EncodedKey> key, final Function<Stored, Decision<T>> function) {
+    public <T> Reply<T> transact(final Work<T> work) {
         final Optional<PendingWrite> write = locks.map(held -> Refusals.beginWrite(held, false));
         return pending.write(
                 write.orElse(PendingWrite.UNGUARDED),
                 0,
                 call -> actor.tell(new MapSignal.CallUpdate<>(
-                        key,
                         write.map(PendingWrite::scope),
                         call.reply(),
-                        new KeyFunction<>(counted(function, call), Optional.empty(), new LocalCaller<>(call)))));
+                        new FunctionCall<>(counted(work, call), Optional.empty(), new LocalCaller<>(call)))));
     }
 
     /** The result of a function counts towards the limits as the value of a put does. */
-    private <T> Function<Stored, Decision<T>> counted(
-            final Function<Stored, Decision<T>> function, final PendingCalls.Call<T> call) {
-        return current -> {
-            final Decision<T> decision = function.apply(current);
-            call.resize(decision.change() == null ? 0 : EncodedWrites.bytesOf(decision.change()));
-            onWrite(Collections.singletonList(decision.change()));
-            return decision;
-        };
+    private <T> Work<T> counted(final Work<T> work, final PendingCalls.Call<T> call) {
+        return work.inspectedBy(writes -> {
+            call.resize(writes.bytes());
+            onWrite(writes.changes());
+        });
+    }
+
+    @Override
+    public <T> T transactAndWait(final Work<T> work, final Optional<PendingWrite> write) {
+        return new LocalCall<>(this, timeout, write).transact(work.inspectedBy(writes -> onWrite(writes.changes())));
+    }
+
+    @Override
+    public Object identity() {
+        return actor;
     }
 
     @Override

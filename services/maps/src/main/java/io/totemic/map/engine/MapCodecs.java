@@ -10,13 +10,17 @@ import io.totemic.map.core.Fences;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
+import io.totemic.map.core.Outbox;
 import io.totemic.map.core.Sweeps;
 import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.Extras;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Serial;
+import io.totemic.map.data.Span;
 import io.totemic.map.data.Stored;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.NodeId;
@@ -48,14 +52,17 @@ import org.pcollections.TreePSet;
  * write    u8 = 1, limit i64, number of changes i32, changes: action u8, condition u8, version, ticks i64,
  *          is owned u8, key bytes, for a put also value bytes
  *          then hints, unless there are none
- * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn), spare ticks u8, for a turn ticket i64 and ms i32
+ * hints    flags u8 (1 former entry wanted, 2 canonical keys, 4 turn, 8 spans), spare ticks u8,
+ *          for a turn ticket i64 and ms i32, and if it has spans their number i32 and each span
  * tick     u8 = 2, number i64
  * fenced   u8 = 3, fence, then a write without its first byte
  * attested u8 = 4, fence, after sweep i64, is of key u8, then a write without its first byte
+ * extended u8 = 5, carrier i32, extras, then one of the three writes above
+ * deliver  u8 = 6, group text, serial
  * fence    name bytes, token as a version; a token of zeros removes the fence
  *
  * written  u8 = 1, version, if the former entry is known u8 = 1, and stored if there was one
- * unmet    u8 = 2, index of the change i32, stored if there is an entry
+ * unmet    u8 = 2, index of the change i32, stored if there is an entry; for the range n, the index is -1 - n
  * full     u8 = 3, bytes i64
  * ticked   u8 = 4, is next u8
  * stale    u8 = 5, latest token as a version
@@ -65,7 +72,9 @@ import org.pcollections.TreePSet;
  *
  * <p>A state that has fences has format 2, with their number i32 and each fence after the tick. One that
  * has fences to sweep has format 3, in which these follow: the number of sweeps i64, the lists of recent and of older
- * names, each after its length i32, and the highest swept token as a version.
+ * names, each after its length i32, and the highest swept token as a version. A state with an outbox begins with
+ * u8 = 4 and that outbox, and one of the other formats follows.
+ * {@link TransactionCodecs} has the parts that only transactions need.
  *
  * <p>None of these formats is an old one: the content of a state decides which it has, in a file and in a transfer.
  */
@@ -74,11 +83,14 @@ final class MapCodecs {
     private static final byte FORMAT = 1;
     private static final byte FORMAT_WITH_FENCES = 2;
     private static final byte FORMAT_WITH_SWEEPS = 3;
+    private static final byte FORMAT_WITH_OUTBOX = 4;
 
     private static final byte WRITE = 1;
     private static final byte TICK = 2;
     private static final byte FENCED = 3;
     private static final byte ATTESTED = 4;
+    private static final byte EXTENDED = 5;
+    private static final byte DELIVERED = 6;
     private static final byte WRITTEN = 1;
     private static final byte UNMET = 2;
     private static final byte FULL = 3;
@@ -88,6 +100,7 @@ final class MapCodecs {
     private static final int WANTS_FORMER = 1;
     private static final int CANONICAL_KEYS = 2;
     private static final int TURN = 4;
+    private static final int SPANS = 8;
 
     private static final int VERSION_BYTES = 2 * Long.BYTES;
     private static final int STORED_BYTES = Integer.BYTES + VERSION_BYTES + Long.BYTES + 1 + 2 * Integer.BYTES;
@@ -100,7 +113,8 @@ final class MapCodecs {
             Change.Action.TOUCH,
             Change.Action.CHECK,
             Change.Action.PUT_KEEPING_LIFETIME,
-            Change.Action.ADD);
+            Change.Action.ADD,
+            Change.Action.REMOVE_PREFIX);
 
     private static final List<Condition.Kind> CONDITIONS = List.of(
             Condition.Kind.ANY,
@@ -149,6 +163,12 @@ final class MapCodecs {
         if (command instanceof MapCommand.Tick tick) {
             return allocate(1 + Long.BYTES).put(TICK).putLong(tick.number());
         }
+        if (command instanceof MapCommand.Delivered delivered) {
+            final ByteBuffer buffer = allocate(1 + TransactionCodecs.lengthOf(delivered.group()) + Serial.BYTES)
+                    .put(DELIVERED);
+            TransactionCodecs.put(buffer, delivered.group());
+            return delivered.last().putInto(buffer);
+        }
         final MapCommand.Write write = (MapCommand.Write) command;
         long length = 1L + Long.BYTES + Integer.BYTES + lengthOf(write.hints());
         for (final Change change : write.changes()) {
@@ -176,13 +196,25 @@ final class MapCodecs {
     private static ByteBuffer begin(final MapCommand.Write write, final long length) {
         final Fence fence = write.fence();
         if (fence == null) {
-            return allocate(length).put(WRITE);
+            return allocate(write, length).put(WRITE);
         }
         return write.testimony().equals(Testimony.NONE)
-                ? putFence(allocate(length + lengthOf(fence)).put(FENCED), fence)
-                : putFence(allocate(length + lengthOf(fence) + Long.BYTES + 1).put(ATTESTED), fence)
+                ? putFence(allocate(write, length + lengthOf(fence)).put(FENCED), fence)
+                : putFence(
+                                allocate(write, length + lengthOf(fence) + Long.BYTES + 1)
+                                        .put(ATTESTED),
+                                fence)
                         .putLong(write.testimony().afterSweep())
                         .put((byte) (write.testimony().isOfKey() ? 1 : 0));
+    }
+
+    private static ByteBuffer allocate(final MapCommand.Write write, final long length) {
+        if (write.extras().isEmpty()) {
+            return allocate(length);
+        }
+        final ByteBuffer buffer = allocate(1 + Integer.BYTES + TransactionCodecs.lengthOf(write.extras()) + length);
+        TransactionCodecs.put(buffer.put(EXTENDED).putInt(write.carrier()), write.extras());
+        return buffer;
     }
 
     private static int lengthOf(final Fence fence) {
@@ -195,19 +227,31 @@ final class MapCodecs {
         return buffer;
     }
 
-    private static int lengthOf(final Hints hints) {
-        return hints.equals(Hints.NONE) ? 0 : 2 + (hints.turn() == null ? 0 : Long.BYTES + Integer.BYTES);
+    private static long lengthOf(final Hints hints) {
+        if (hints.turn() == null) {
+            return hints.equals(Hints.NONE) ? 0 : 2;
+        }
+        final long spanBytes = hints.turn().spans().stream()
+                .mapToLong(TransactionCodecs::lengthOf)
+                .sum();
+        return 2 + Long.BYTES + Integer.BYTES + (spanBytes == 0 ? 0 : Integer.BYTES + spanBytes);
     }
 
     private static void putHints(final ByteBuffer buffer, final Hints hints) {
+        final List<Span> spans = hints.turn() == null ? List.of() : hints.turn().spans();
         if (!hints.equals(Hints.NONE)) {
             final int flags = (hints.wantsFormer() ? WANTS_FORMER : 0)
                     | (hints.hasCanonicalKeys() ? CANONICAL_KEYS : 0)
-                    | (hints.turn() == null ? 0 : TURN);
+                    | (hints.turn() == null ? 0 : TURN)
+                    | (spans.isEmpty() ? 0 : SPANS);
             buffer.put((byte) flags).put((byte) hints.spareTicks());
         }
         if (hints.turn() != null) {
             buffer.putLong(hints.turn().ticket()).putInt(hints.turn().lengthMs());
+        }
+        if (!spans.isEmpty()) {
+            buffer.putInt(spans.size());
+            spans.forEach(span -> TransactionCodecs.put(buffer, span));
         }
     }
 
@@ -220,7 +264,14 @@ final class MapCodecs {
                 (flags & WANTS_FORMER) != 0,
                 (flags & CANONICAL_KEYS) != 0,
                 Byte.toUnsignedInt(buffer.get()),
-                (flags & TURN) == 0 ? null : new Hints.Turn(buffer.getLong(), buffer.getInt()));
+                (flags & TURN) == 0
+                        ? null
+                        : new Hints.Turn(
+                                buffer.getLong(),
+                                buffer.getInt(),
+                                (flags & SPANS) == 0
+                                        ? List.of()
+                                        : TransactionCodecs.getAll(buffer, TransactionCodecs::getSpan)));
     }
 
     private static MapCommand decodeCommand(final ByteBuffer buffer) {
@@ -228,8 +279,21 @@ final class MapCodecs {
         if (type == TICK) {
             return new MapCommand.Tick(buffer.getLong());
         }
+        if (type == DELIVERED) {
+            return new MapCommand.Delivered(TransactionCodecs.getText(buffer), Serial.takeFrom(buffer));
+        }
+        if (type != EXTENDED) {
+            return getWrite(type, Extras.NONE, 0, buffer);
+        }
+        final int carrier = buffer.getInt();
+        final Extras extras = TransactionCodecs.getExtras(buffer);
+        return getWrite(buffer.get(), extras, extras.isEmpty() ? 0 : carrier, buffer);
+    }
+
+    private static MapCommand getWrite(
+            final byte type, final Extras extras, final int carrier, final ByteBuffer buffer) {
         if (type != WRITE && type != FENCED && type != ATTESTED) {
-            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..4", null);
+            throw new UnreadableMessageException("a command of a map has type " + type + ", must be 1..6", null);
         }
         final Fence fence = type == WRITE ? null : new Fence(getBytes(buffer), getVersion(buffer));
         final Testimony testimony =
@@ -253,7 +317,7 @@ final class MapCodecs {
                     ticks,
                     isOwned));
         }
-        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence, testimony);
+        return new MapCommand.Write(changes, limitBytes, getHints(buffer), fence, testimony, extras, carrier);
     }
 
     private static ByteBuffer encodeResult(final MapResult result) {
@@ -266,6 +330,9 @@ final class MapCodecs {
                 putStored(buffer, current);
             }
             return buffer;
+        }
+        if (result instanceof MapResult.RangeChanged changed) {
+            return allocate(1 + Integer.BYTES).put(UNMET).putInt(-1 - changed.range());
         }
         if (result instanceof MapResult.Full full) {
             return allocate(1 + Long.BYTES).put(FULL).putLong(full.bytes());
@@ -299,10 +366,16 @@ final class MapCodecs {
                 : new MapResult.Written(version);
     }
 
+    private static MapResult getUnmet(final int index, final ByteBuffer buffer) {
+        return index < 0
+                ? new MapResult.RangeChanged(-1 - index)
+                : new MapResult.Unmet(index, buffer.hasRemaining() ? getStored(buffer) : null);
+    }
+
     private static MapResult decodeResult(final ByteBuffer buffer) {
         return switch (buffer.get()) {
             case WRITTEN -> getWritten(buffer);
-            case UNMET -> new MapResult.Unmet(buffer.getInt(), buffer.hasRemaining() ? getStored(buffer) : null);
+            case UNMET -> getUnmet(buffer.getInt(), buffer);
             case FULL -> new MapResult.Full(buffer.getLong());
             case TICKED -> new MapResult.Ticked(buffer.get() != 0);
             case STALE -> new MapResult.Stale(getVersion(buffer));
@@ -313,9 +386,13 @@ final class MapCodecs {
     /** Encodes and decodes entry by entry. */
     private record States(UnaryOperator<MapState> finish) implements StreamingCodec<MapState> {
 
-        /** Exact, without the header and the fences. */
+        /** Without the header and the fences. */
         @Override
         public long estimatedBytes(final MapState state) {
+            return lengthOfEntries(state) + state.outbox().bytes();
+        }
+
+        private static long lengthOfEntries(final MapState state) {
             return state.contentBytes() + (long) state.entries().size() * (Integer.BYTES + STORED_BYTES);
         }
 
@@ -328,8 +405,13 @@ final class MapCodecs {
         public ByteSource write(final MapState state) {
             final Iterator<Map.Entry<Bytes, Stored>> entries =
                     state.entries().entrySet().iterator();
-            return ByteSource.of(headerOf(state))
-                    .followedBy(ByteSource.of(Math.toIntExact(estimatedBytes(state)), () -> bytesOf(entries.next())));
+            final ByteSource rest = ByteSource.of(headerOf(state))
+                    .followedBy(ByteSource.of(Math.toIntExact(lengthOfEntries(state)), () -> bytesOf(entries.next())));
+            return state.outbox().isEmpty()
+                    ? rest
+                    : ByteSource.of(new byte[] {FORMAT_WITH_OUTBOX})
+                            .followedBy(TransactionCodecs.write(state.outbox()))
+                            .followedBy(rest);
         }
 
         /** In the lowest format that can say all that the state has. */
@@ -419,9 +501,11 @@ final class MapCodecs {
         public MapState read(final ByteSource bytes) {
             final int length = bytes.remainingBytes();
             try {
-                final byte format = bytes.take(1)[0];
+                final byte first = bytes.take(1)[0];
+                final Outbox outbox = first == FORMAT_WITH_OUTBOX ? TransactionCodecs.readOutbox(bytes) : Outbox.EMPTY;
+                final byte format = first == FORMAT_WITH_OUTBOX ? bytes.take(1)[0] : first;
                 if (format < FORMAT || format > FORMAT_WITH_SWEEPS) {
-                    throw new UnreadableMessageException("its format is " + format + ", must be 1..3", null);
+                    throw new UnreadableMessageException("its format is " + format + ", must be 1..4", null);
                 }
                 final long tick = ByteBuffer.wrap(bytes.take(Long.BYTES)).getLong();
                 final Fences listed = format == FORMAT ? Fences.NONE : readFences(bytes);
@@ -432,8 +516,8 @@ final class MapCodecs {
                     final Bytes value = Bytes.of(bytes.take(bytes.takeInt()));
                     entries.put(key, getStored(value, ByteBuffer.wrap(bytes.take(STORED_BYTES - Integer.BYTES))));
                 }
-                return finish.apply(MapState.of(entries, tick).with(fences));
-            } catch (final BufferUnderflowException | IllegalArgumentException e) {
+                return finish.apply(MapState.of(entries, tick).with(fences).with(outbox));
+            } catch (final BufferUnderflowException | IndexOutOfBoundsException | IllegalArgumentException e) {
                 throw new UnreadableMessageException("these " + length + " bytes are not of a map", e);
             }
         }
@@ -472,19 +556,19 @@ final class MapCodecs {
         return new Stored(value, version, endsAtTick, isOwned ? new GroupMember(new NodeId(node), number) : null);
     }
 
-    private static void putVersion(final ByteBuffer buffer, final Place version) {
+    static void putVersion(final ByteBuffer buffer, final Place version) {
         buffer.putLong(version.life()).putLong(version.index());
     }
 
-    private static Place getVersion(final ByteBuffer buffer) {
+    static Place getVersion(final ByteBuffer buffer) {
         return new Place(buffer.getLong(), buffer.getLong());
     }
 
-    private static void putBytes(final ByteBuffer buffer, final Bytes bytes) {
+    static void putBytes(final ByteBuffer buffer, final Bytes bytes) {
         buffer.putInt(bytes.length()).put(bytes.content());
     }
 
-    private static Bytes getBytes(final ByteBuffer buffer) {
+    static Bytes getBytes(final ByteBuffer buffer) {
         final int length = buffer.getInt();
         if (length < 0 || length > buffer.remaining()) {
             throw new BufferUnderflowException();

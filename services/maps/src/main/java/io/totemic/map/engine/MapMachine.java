@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -31,18 +32,22 @@ import java.util.stream.Stream;
 final class MapMachine
         implements HostingMachine<MapState, MapCommand, MapResult>, TimedMachine<MapState, MapCommand, MapResult> {
     static final String ENTRIES = "entries";
+    static final String STALLED = "stalled";
 
     private final MapState initial;
     private final Function<MapState, Footprint> sizes;
     private final Function<Bytes, ?> keys;
     private final Function<Stored, ?> values;
+    private final LongSupplier stalled;
 
-    /** {@code keys} and {@code values} decode entries for operators. */
+    /** {@code keys} and {@code values} decode entries for operators, and {@link Relay} counts what is stalled. */
     MapMachine(
             final MapState initial,
             final Function<MapState, Footprint> sizes,
             final Function<Bytes, ?> keys,
-            final Function<Stored, ?> values) {
+            final Function<Stored, ?> values,
+            final LongSupplier stalled) {
+        this.stalled = stalled;
         this.initial = initial;
         this.sizes = sizes;
         this.keys = keys;
@@ -57,9 +62,11 @@ final class MapMachine
     @Override
     public Applied<MapState, MapResult> apply(
             final MapState state, final MapCommand command, final GroupMember sender, final Place place) {
-        final MapState.Outcome outcome = command instanceof MapCommand.Write write
-                ? state.write(write, sender, place)
-                : state.tick((MapCommand.Tick) command, place);
+        final MapState.Outcome outcome = switch (command) {
+            case MapCommand.Write write -> state.write(write, sender, place);
+            case MapCommand.Tick tick -> state.tick(tick, place);
+            case MapCommand.Delivered delivered -> state.forget(delivered, place);
+        };
         return new Applied<>(outcome.state(), outcome.result());
     }
 
@@ -134,7 +141,12 @@ final class MapMachine
         final Function<String, Stream<Content.Row>> rows = from ->
                 state.entries().tailMap(Bytes.of(from.getBytes(StandardCharsets.ISO_8859_1))).entrySet().stream()
                         .map(entry -> describe(entry.getKey(), entry.getValue(), state.tick(), guests));
-        return new Content.Lists(state.entries().size(), state.bytes(), Map.of(), Map.of(ENTRIES, rows));
+        return new Content.Lists(state.entries().size(), state.bytes(), counts(), Map.of(ENTRIES, rows));
+    }
+
+    private Map<String, Long> counts() {
+        final long messages = stalled.getAsLong();
+        return messages == 0 ? Map.of() : Map.of(STALLED, messages);
     }
 
     @Override

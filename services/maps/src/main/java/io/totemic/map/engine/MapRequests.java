@@ -22,6 +22,7 @@ import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Reach;
 import io.totemic.map.data.Stored;
 import io.totemic.payload.PayloadJson;
 import io.totemic.payload.PlainPayloads;
@@ -108,10 +109,13 @@ final class MapRequests implements ClientRequests {
 
     /** Whether the client spells a key as CBOR that the nodes spell otherwise, so that each would see its own entry. */
     private static boolean wouldMissKeys(final Call call, final ProxyMap map) {
-        final EncodedKey key =
-                call instanceof MapCall.Write write && !write.changes().isEmpty()
-                        ? write.changes().get(0).key()
-                        : call instanceof MapCall.ToKey read ? read.key() : null;
+        final EncodedKey key = switch (call) {
+            case MapCall.Write write
+            when !write.changes().isEmpty() -> write.changes().get(0).key();
+            case MapCall.Read read when !read.keys().isEmpty() -> read.keys().get(0);
+            case MapCall.ToKey read -> read.key();
+            default -> null;
+        };
         if (key == null || key.isExact() || key.bytes().compareTo(FIRST_BOUND_KEY) >= 0) {
             return false;
         }
@@ -142,7 +146,7 @@ final class MapRequests implements ClientRequests {
                     session);
             final Fence fence = write.fence() == null ? null : write.fence().toFence();
             writtenInBatch.put(map, session);
-            return map.write(writes.fencedBy(fence).sparing(write.spared()), guest, interest)
+            return map.write(writes.fencedBy(fence).sparing(write.spared()).with(write.toExtras()), guest, interest)
                     .thenApply(MapRequests::answerOf);
         }
         if (call instanceof MapCall.Destroy) {
@@ -156,8 +160,17 @@ final class MapRequests implements ClientRequests {
                     .orElseGet(() -> map.read(writer, interest)
                             .thenApply(moment -> scans.begin(scan, map.keep(moment), moment)));
         }
+        if (call instanceof MapCall.Read read) {
+            final CompletionStage<Snapshot<?, ?>> moment = read.turnMs() != null
+                    ? map.reserve(session, read.reach(), read.turnMs(), interest)
+                    : map.localIfServing()
+                            .filter(copy -> read.local())
+                            .<CompletionStage<Snapshot<?, ?>>>map(CompletableFuture::completedFuture)
+                            .orElseGet(() -> map.read(writer, interest));
+            return moment.thenApply(found -> Excerpts.of(read, found));
+        }
         final CompletionStage<Snapshot<?, ?>> read = call instanceof MapCall.Reserve reserve
-                ? map.reserve(session, reserve.key().bytes(), reserve.turnMs(), interest)
+                ? map.reserve(session, Reach.of(reserve.key().bytes()), reserve.turnMs(), interest)
                 : map.read(writer, interest);
         return read.thenApply(moment -> {
             final Optional<Stored> found = call instanceof MapCall.ToKey toKey
@@ -176,6 +189,9 @@ final class MapRequests implements ClientRequests {
     private static Answer answerOf(final MapResult result) {
         if (result instanceof MapResult.Stale stale) {
             return new Answer.StaleToken(stale.latest());
+        }
+        if (result instanceof MapResult.RangeChanged changed) {
+            return new Answer.RangeChanged(changed.range());
         }
         if (result instanceof MapResult.Unmet unmet) {
             return new Answer.Unmet(unmet.change(), Answer.Item.of(unmet.current()));

@@ -6,17 +6,16 @@ package io.totemic.map.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.async.Reply;
-import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
 import io.totemic.map.EntryCodec;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionCall;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Event;
 import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.core.Claim;
 import io.totemic.map.core.MapState;
-import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Reach;
 import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.engine.Patience;
 import io.totemic.replicated.engine.ReplicaClient;
@@ -69,16 +68,17 @@ sealed interface MapSignal<K, V> extends ReplicatedMap.Internal<K, V> {
     record CallRead<K, V>(boolean isOrdered, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}
 
-    record CallUpdate<K, V>(
-            Supplier<EncodedKey> key, Optional<LockScope> scope, Reply<?> interest, KeyFunction<?> function)
+    record CallUpdate<K, V>(Optional<LockScope> scope, Reply<?> interest, FunctionCall<?> function)
             implements MapSignal<K, V> {}
 
     /** {@code writer} is the session that has written to the map earlier in the same batch, if any has. */
     record ClientRead<K, V>(OptionalLong writer, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}
 
-    record Reserve<K, V>(long session, Bytes key, int turnMs, Reply<?> interest, Consumer<ReadReply<K, V>> client)
+    record Reserve<K, V>(long session, Reach reach, int turnMs, Reply<?> interest, Consumer<ReadReply<K, V>> client)
             implements MapSignal<K, V> {}
+
+    record RelayStep<K, V>(Runnable step) implements MapSignal<K, V> {}
 
     record UpdateStep<K, V>(Runnable step) implements MapSignal<K, V> {}
 

@@ -14,6 +14,7 @@ import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
 import io.totemic.map.ReplicatedMap.Command;
+import io.totemic.protocol.Shown;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.NodeServices;
@@ -21,7 +22,9 @@ import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.StateType;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
@@ -83,6 +86,27 @@ public final class MapType implements StateType, MapEngine {
     @Override
     public List<String> lists() {
         return List.of(MapMachine.ENTRIES);
+    }
+
+    @Override
+    public List<String> troubles() {
+        return List.of(MapMachine.STALLED);
+    }
+
+    @Override
+    public List<Warning> warnings(final String name, final Map<String, Long> counts) {
+        return Stream.ofNullable(counts.get(MapMachine.STALLED))
+                .map(messages -> new Warning(
+                        "map " + Shown.text(name) + " holds jobs or events that their queue or topic does not take ("
+                                + messages + "); the log says why",
+                        true))
+                .toList();
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        final String help = "Jobs and events of transactions whose queue or topic has taken none for seconds.";
+        return List.of(new Metric("map_stalled_messages", false, help, MapMachine.STALLED));
     }
 
     @Override

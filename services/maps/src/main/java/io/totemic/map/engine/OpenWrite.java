@@ -99,7 +99,9 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
                 limit.applyAsLong(state),
                 hints.withCanonicalKeys(areCanonical),
                 fence,
-                testimonyOn(fence, replica));
+                testimonyOn(fence, replica),
+                writes.extras(),
+                writes.extras().isEmpty() ? 0 : replica.view().self().node().value());
     }
 
     private Fence fenceOn(final Observation<MapState> replica) {
@@ -151,6 +153,11 @@ final class OpenWrite implements Revisable<MapState, MapCommand, MapResult> {
     public Optional<String> refusalOn(final Observation<MapState> replica) {
         if (!replica.level().addsToNumbers() && Change.isAnyAddition(writes.changes())) {
             return Optional.of("add needs release 0.7 on all nodes: use update until they are upgraded");
+        }
+        if (!replica.level().hasTransactions() && writes.extras().needTransactions(writes.changes())) {
+            return Optional.of(
+                    "a write with pages, counts, jobs, events or the removal of a prefix needs release 0.7 on"
+                            + " all nodes: finish the upgrade first");
         }
         return keyTypes.refusalOn(replica.view().state());
     }

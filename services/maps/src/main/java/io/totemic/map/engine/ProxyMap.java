@@ -14,6 +14,7 @@ import io.totemic.map.Snapshot;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Reach;
 import io.totemic.replicated.Place;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
@@ -64,6 +65,11 @@ final class ProxyMap {
         return calls.latest().state();
     }
 
+    /** The same, unless the map does not serve here. */
+    Optional<Snapshot<?, ?>> localIfServing() {
+        return Optional.<Snapshot<?, ?>>of(calls.latest()).filter(Snapshot::isServing);
+    }
+
     /** A read that follows the earlier writes of this session, and all writes that have been answered. */
     CompletionStage<Snapshot<?, ?>> read(final OptionalLong writer, final Reply<?> interest) {
         return calls.pending()
@@ -73,14 +79,18 @@ final class ProxyMap {
                                 writer, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
-    /** A read that is answered when other writers of this key give way to the session. */
+    /** A read that is answered when other writers of these keys give way to the session. */
     CompletionStage<Snapshot<?, ?>> reserve(
-            final long session, final Bytes key, final int turnMs, final Reply<?> interest) {
+            final long session, final Reach reach, final int turnMs, final Reply<?> interest) {
         return calls.pending()
                 .callBlockingWithoutLimit(
                         PendingCalls.notDone(Reason.NOT_READY),
                         call -> calls.tell(new MapSignal.Reserve<>(
-                                session, key, turnMs, interest, reply -> call.answer(() -> MapCalls.orThrow(reply)))));
+                                session,
+                                reach,
+                                turnMs,
+                                interest,
+                                reply -> call.answer(() -> MapCalls.orThrow(reply)))));
     }
 
     CompletionStage<MapResult> write(

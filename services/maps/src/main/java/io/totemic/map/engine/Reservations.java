@@ -10,10 +10,8 @@ import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.ReplicatedMap.ReadReply;
 import io.totemic.map.Snapshot;
-import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapState;
-import io.totemic.map.data.Bytes;
-import io.totemic.map.data.Condition;
+import io.totemic.map.data.Reach;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.engine.Observation;
 import java.util.LinkedHashMap;
@@ -25,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * The claims that this node makes for the functions of its clients, at most one for each session. A client hears of its
- * turn together with the entry. Its next write to the key that is made ends the turn, and so does the time of the
+ * turn together with the entries. Its next write to those keys that is made ends the turn, and so does the time of the
  * claim. Part of the actor. Source: {@code docs/decisions/0158-functions-share-a-round.md}.
  */
 final class Reservations<K, V> {
@@ -43,15 +41,15 @@ final class Reservations<K, V> {
     private final class Reservation {
         private final long ticket = turns.newTicket();
         private final long session;
-        private final Bytes key;
+        private final Reach reach;
         private final int turnMs;
         private final Consumer<ReadReply<K, V>> client;
         private Phase phase = Phase.QUEUED;
 
         private Reservation(
-                final long session, final Bytes key, final int turnMs, final Consumer<ReadReply<K, V>> client) {
+                final long session, final Reach reach, final int turnMs, final Consumer<ReadReply<K, V>> client) {
             this.session = session;
-            this.key = key;
+            this.reach = reach;
             this.turnMs = turnMs;
             this.client = client;
         }
@@ -77,10 +75,10 @@ final class Reservations<K, V> {
     }
 
     /** Takes the place of the session's earlier reservation. Returns what ends the patience of the call. */
-    Runnable add(final long session, final Bytes key, final int turnMs, final Consumer<ReadReply<K, V>> client) {
+    Runnable add(final long session, final Reach reach, final int turnMs, final Consumer<ReadReply<K, V>> client) {
         Optional.ofNullable(ofSessions.get(session))
                 .ifPresent(earlier -> withdraw(earlier, notReady("the session has reserved a key again")));
-        final Reservation reservation = new Reservation(session, key, turnMs, client);
+        final Reservation reservation = new Reservation(session, reach.claimable(), turnMs, client);
         ofSessions.put(session, reservation);
         claimNext();
         return () -> {
@@ -102,11 +100,7 @@ final class Reservations<K, V> {
         for (final Reservation next : withClaims()) {
             if (next.phase == Phase.QUEUED && next.isOpen()) {
                 next.phase = Phase.CLAIMING;
-                sender.sendTurn(
-                        next.key,
-                        Condition.ANY,
-                        new Hints.Turn(next.ticket, next.turnMs),
-                        outcome -> onClaimed(next, outcome));
+                sender.claim(next.reach, next.ticket, next.turnMs, outcome -> onClaimed(next, outcome));
             }
         }
     }
@@ -122,12 +116,14 @@ final class Reservations<K, V> {
 
     /** A client whose claim has been lost gets the entry too, and competes without a turn. */
     private void review(final Reservation reservation) {
-        final int position = turns.positionOf(reservation.key, self, reservation.ticket);
-        if (reservation.phase == Phase.IN_LINE && position <= 0 && latest.get().isServing()) {
+        final Turns.Position position = turns.positionOf(self, reservation.ticket);
+        if (reservation.phase == Phase.IN_LINE
+                && position != Turns.Position.WAITING
+                && latest.get().isServing()) {
             reservation.phase = Phase.GRANTED;
             reservation.client.accept(latest.get());
         }
-        if (reservation.phase == Phase.GRANTED && position < 0 && reservation.isOpen()) {
+        if (reservation.phase == Phase.GRANTED && position == Turns.Position.NOT_IN_LINE && reservation.isOpen()) {
             withdraw(reservation, notReady("the turn is over"));
         }
     }
@@ -148,16 +144,13 @@ final class Reservations<K, V> {
 
     /**
      * Called just before a write of a session that has its turn is sent. That write may be a guest's, which cannot end
-     * a claim of this replica. So a check with the same condition goes first, and ends the turn if the write succeeds.
+     * a claim of this replica. So a check with the same conditions goes first, and ends the turn if the write succeeds.
      */
     void beforeWrite(final EncodedWrites writes) {
         final Reservation reservation = ofSessions.get(writes.session());
-        if (!writes.changes().isEmpty() && writes.keys().get(0).bytes().equals(reservation.key)) {
-            final Bytes stored = writes.keys().get(0).storedIn(latest.get().state()).stream()
-                    .findFirst()
-                    .orElse(reservation.key);
-            sender.sendTurn(
-                    stored, writes.changes().get(0).condition(), Hints.Turn.end(reservation.ticket), outcome -> {});
+        final Reach touched = writes.reach();
+        if (touched.isEmpty() || touched.overlaps(reservation.reach)) {
+            sender.endTurn(reservation.ticket, writes.onlyConditions());
         }
     }
 
@@ -166,7 +159,7 @@ final class Reservations<K, V> {
             return;
         }
         if (reservation.phase == Phase.CLAIMING || turns.isNoted(self, reservation.ticket)) {
-            sender.sendTurn(reservation.key, Condition.ANY, Hints.Turn.end(reservation.ticket), outcome -> {});
+            sender.endTurn(reservation.ticket);
         }
         if (reservation.phase != Phase.GRANTED) {
             reservation.client.accept(refusal);

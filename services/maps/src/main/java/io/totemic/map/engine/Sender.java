@@ -10,11 +10,10 @@ import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapCommand;
 import io.totemic.map.core.MapState;
-import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
-import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Reach;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaClient;
 import io.totemic.replicated.engine.Request;
@@ -47,10 +46,18 @@ record Sender(
         }
     }
 
-    /** Joins the line at this key, or leaves it, if the condition holds for its entry. */
-    void sendTurn(
-            final Bytes key, final Condition condition, final Hints.Turn turn, final Consumer<WriteOutcome> client) {
-        send(EncodedWrites.check(key, condition), turn, true, client);
+    /** Joins the line at these keys, in place of an earlier claim with this ticket. */
+    void claim(final Reach reach, final long ticket, final int lengthMs, final Consumer<WriteOutcome> client) {
+        send(EncodedWrites.naming(reach.keys()), new Hints.Turn(ticket, lengthMs, reach.spans()), true, client);
+    }
+
+    /** Leaves the line, if the conditions of this write hold. */
+    void endTurn(final long ticket, final EncodedWrites conditions) {
+        send(conditions, Hints.Turn.end(ticket), true, outcome -> {});
+    }
+
+    void endTurn(final long ticket) {
+        endTurn(ticket, EncodedWrites.NONE);
     }
 
     /**

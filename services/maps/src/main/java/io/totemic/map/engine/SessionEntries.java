@@ -102,7 +102,7 @@ final class SessionEntries {
         return change.isOwned()
                 && switch (change.action()) {
                     case PUT, TOUCH -> true;
-                    case REMOVE, CHECK -> false;
+                    case REMOVE, REMOVE_PREFIX, CHECK -> false;
                     case PUT_KEEPING_LIFETIME, ADD ->
                         change.condition().equals(Condition.ABSENT)
                                 || (change.condition().equals(Condition.ANY)

@@ -7,27 +7,35 @@ package io.totemic.map.engine;
 import io.totemic.map.FunctionLine;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.core.Claim;
-import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Reach;
 import io.totemic.map.engine.MapSignal.TurnOver;
 import io.totemic.protocol.group.GroupMember;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The claims to which this node gives way. The first claim at a key has its turn, which each node times by itself, so a
- * function or a node that hangs holds up nobody for long. Source: {@code docs/decisions/0095-functions-take-turns.md}.
+ * The claims to which this node gives way. A claim has its turn when no earlier one excludes it, so claims never wait
+ * for each other in a circle. Each node times a turn by itself, so a function or a node that hangs holds up nobody for
+ * long. Source: {@code docs/decisions/0095-functions-take-turns.md}.
  */
 final class Turns<K, V> {
+    enum Position {
+        NOT_IN_LINE,
+        WAITING,
+        HAS_TURN
+    }
+
     private final TimerScheduler<Command<K, V>> timers;
-    private final Map<Bytes, List<Claim>> lines = new HashMap<>();
+
+    /** The claims whose turn is not over, oldest first. */
+    private final List<Claim> line = new ArrayList<>();
+
     private final Set<Claim> begun = new LinkedHashSet<>();
     private final Set<Claim> over = new HashSet<>();
     private List<Claim> claims = List.of();
@@ -57,14 +65,14 @@ final class Turns<K, V> {
     }
 
     private void lineUp() {
-        lines.clear();
+        line.clear();
         for (final Claim claim : claims) {
             if (over.contains(claim)) {
                 continue;
             }
-            final List<Claim> line = lines.computeIfAbsent(claim.key(), key -> new ArrayList<>());
             line.add(claim);
-            if (line.size() == 1 && begun.add(claim)) {
+            if (!begun.contains(claim) && !waits(claim)) {
+                begun.add(claim);
                 final long lengthMs = Math.min(claim.lengthMs(), FunctionLine.LONGEST_TURN.toMillis());
                 timers.startSingleTimer(claim, new TurnOver<>(claim), Duration.ofMillis(lengthMs));
             }
@@ -76,13 +84,19 @@ final class Turns<K, V> {
         return ++lastTicket;
     }
 
-    /** The position of that claim in the line at this key; -1 if it is not in line. */
-    int positionOf(final Bytes key, final GroupMember self, final long ticket) {
-        final List<Claim> line = at(key);
-        return IntStream.range(0, line.size())
-                .filter(i -> line.get(i).isOf(self, ticket))
+    private boolean waits(final Claim claim) {
+        return line.stream()
+                .takeWhile(earlier -> !earlier.equals(claim))
+                .anyMatch(earlier -> earlier.reach().excludes(claim.reach()));
+    }
+
+    /** Where that claim stands. */
+    Position positionOf(final GroupMember self, final long ticket) {
+        return line.stream()
+                .filter(claim -> claim.isOf(self, ticket))
                 .findFirst()
-                .orElse(-1);
+                .map(claim -> begun.contains(claim) ? Position.HAS_TURN : Position.WAITING)
+                .orElse(Position.NOT_IN_LINE);
     }
 
     /** Whether the replicas still have that claim, even if its turn is over. */
@@ -91,15 +105,19 @@ final class Turns<K, V> {
     }
 
     boolean isEmpty() {
-        return lines.isEmpty();
+        return line.isEmpty();
     }
 
-    /** The claims at this key whose turn is not over, oldest first. */
-    List<Claim> at(final Bytes key) {
-        return lines.getOrDefault(key, List.of());
+    /** The claims at any of these keys whose turn is not over, oldest first. */
+    List<Claim> at(final Supplier<Reach> keys) {
+        if (line.isEmpty()) {
+            return List.of();
+        }
+        final Reach reach = keys.get();
+        return line.stream().filter(claim -> claim.reach().overlaps(reach)).toList();
     }
 
     boolean isInLine(final Claim claim) {
-        return at(claim.key()).contains(claim);
+        return line.contains(claim);
     }
 }

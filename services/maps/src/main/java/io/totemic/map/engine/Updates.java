@@ -9,21 +9,19 @@ import io.totemic.calls.SchedulerClock;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.map.EncodedKey;
 import io.totemic.map.EncodedWrites;
-import io.totemic.map.ForeignKeys;
+import io.totemic.map.FunctionCall;
 import io.totemic.map.FunctionLine;
-import io.totemic.map.KeyFunction;
+import io.totemic.map.FunctionLines;
+import io.totemic.map.Moment;
 import io.totemic.map.Reason;
 import io.totemic.map.ReplicatedMap.Command;
 import io.totemic.map.ReplicatedMap.NotDone;
 import io.totemic.map.Snapshot;
 import io.totemic.map.core.Hints;
 import io.totemic.map.core.MapState;
-import io.totemic.map.data.Bytes;
-import io.totemic.map.data.Change;
-import io.totemic.map.data.Condition;
 import io.totemic.map.data.MapContent;
 import io.totemic.map.data.MapResult;
-import io.totemic.map.data.Stored;
+import io.totemic.map.data.Reach;
 import io.totemic.map.engine.MapSignal.UpdateDue;
 import io.totemic.map.engine.MapSignal.UpdateStep;
 import io.totemic.replicated.engine.Observation;
@@ -31,7 +29,6 @@ import io.totemic.replicated.engine.Patience;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -43,8 +40,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * The functions of this node, in a {@link FunctionLine} for each key. A line that keeps losing against other writers
- * claims its key, and they give way. Source: {@code docs/decisions/0095-functions-take-turns.md}.
+ * The functions of this node, in their {@link FunctionLines}. A line that keeps losing against other writers
+ * claims its keys, and they give way. Source: {@code docs/decisions/0095-functions-take-turns.md}.
  */
 final class Updates<K, V> {
 
@@ -57,29 +54,29 @@ final class Updates<K, V> {
             Sender sender,
             Turns<K, V> turns) {}
 
-    /** {@code nested} is 0 for the lines that calls share. */
-    private record LineName(Bytes key, KeyFunction.Kind kind, long nested) {}
-
-    private record Open(
-            long number, KeyFunction<?> function, FunctionLine line, LockScope scope, Runnable onAnswered) {}
+    private record Open(long number, FunctionCall<?> function, LockScope scope, Runnable onAnswered) {}
 
     /** Connects one line with the replica. */
     private final class Port implements FunctionLine.Port {
-        private final FunctionLine line = new FunctionLine(this, true);
+        private final FunctionLine line;
         private final long ticket = parts.turns.newTicket();
-        private final LineName name;
-        private final EncodedKey key;
-        private boolean hasClaimed;
+
+        /** Null unless the replicas may have a claim of this line. */
+        private Reach claimed;
+
         private boolean isClaimUnused;
+
+        /** Whether a round was lost that needed more keys than the claim has. */
+        private boolean isClaimTooNarrow;
+
         private boolean isClosed;
 
-        private Port(final LineName name, final EncodedKey key) {
-            this.name = name;
-            this.key = key;
+        private Port(final FunctionLine line) {
+            this.line = line;
         }
 
         @Override
-        public void obtain(final KeyFunction<?> first, final boolean needsRead) {
+        public void obtain(final FunctionCall<?> first, final boolean needsRead) {
             obtain(needsRead);
         }
 
@@ -96,7 +93,7 @@ final class Updates<K, V> {
                     if (reply instanceof Snapshot<K, V> map) {
                         proceed(map.state());
                     } else if (reply instanceof NotDone<K, V> refusal) {
-                        line.onNoEntry(refusal.reason(), refusal.explanation());
+                        line.onNoEntries(refusal.reason(), refusal.explanation());
                     }
                 });
             }
@@ -106,48 +103,47 @@ final class Updates<K, V> {
             if (isClosed) {
                 return;
             }
-            if (position() > 0) {
+            if (position() == Turns.Position.WAITING) {
                 awaitingTurn.add(this);
             } else if (needsClaim()) {
                 claim(false);
             } else {
                 isClaimUnused = false;
-                final Optional<Stored> found = key.in(state);
-                final Optional<String> refusal =
-                        found.isPresent() ? Optional.empty() : ForeignKeys.refusalOf(key, state, stored -> true);
-                refusal.ifPresentOrElse(
-                        why -> line.onNoEntry(Reason.REFUSED, why), () -> line.onEntry(found.orElse(null)));
+                line.onEntries(Moment.of(state));
             }
         }
 
-        private int position() {
-            return parts.turns.positionOf(key.bytes(), latest.view().self(), ticket);
+        private Turns.Position position() {
+            return parts.turns.positionOf(latest.view().self(), ticket);
         }
 
         private boolean needsClaim() {
             return !isClaimUnused
-                    && (line.wantsTurn() || !parts.turns.at(key.bytes()).isEmpty())
-                    && position() < 0;
+                    && (line.wantsTurn()
+                            || !parts.turns.at(() -> line.reach().written()).isEmpty())
+                    && (isClaimTooNarrow || position() == Turns.Position.NOT_IN_LINE);
         }
 
         /** The answer to a claim is as good as a read. Without its claim, the line goes on too. */
         private void claim(final boolean needsRead) {
-            hasClaimed = true;
+            claimed = line.reach().claimable();
             isClaimUnused = true;
-            parts.sender.sendTurn(
-                    key.bytes(),
-                    Condition.ANY,
-                    new Hints.Turn(ticket, line.turnMs()),
-                    outcome -> obtain(needsRead && outcome.refusal() != null));
+            isClaimTooNarrow = false;
+            parts.sender.claim(
+                    claimed, ticket, line.turnMs(), outcome -> obtain(needsRead && outcome.refusal() != null));
         }
 
         @Override
-        public FunctionLine.Attempt write(
-                final Change change, final List<KeyFunction<?>> writers, final int spareRevisions) {
+        public boolean isClaimed(final EncodedWrites writes) {
+            return !parts.turns.at(writes::changed).isEmpty();
+        }
+
+        @Override
+        public FunctionLine.Attempt write(final EncodedWrites writes, final List<FunctionCall<?>> writers) {
             final LockScope scope = LockScope.ofAll(writers.stream().map(each -> ofFunctions.get(each).scope));
             final Sender.Sent sent = parts.sender.send(
-                    EncodedWrites.of(key, change).under(scope).sparing(spareRevisions),
-                    hasClaimed ? Hints.Turn.end(ticket) : null,
+                    writes.under(scope),
+                    claimed == null ? null : Hints.Turn.end(ticket),
                     writers.get(0).isBlocking(),
                     this::onOutcome);
             return new FunctionLine.Attempt() {
@@ -173,15 +169,16 @@ final class Updates<K, V> {
             if (outcome.refusal() != null) {
                 line.onNotDone(outcome.refusal().reason(), outcome.refusal().explanation());
             } else if (outcome.result() instanceof MapResult.Written written) {
-                hasClaimed = false;
+                claimed = null;
                 line.onWritten(written.version());
             } else {
+                isClaimTooNarrow = claimed != null && !claimed.covers(line.reach());
                 line.onUnmet();
             }
         }
 
         @Override
-        public void onAnswered(final KeyFunction<?> function) {
+        public void onAnswered(final FunctionCall<?> function) {
             final Open call = ofFunctions.remove(function);
             open.remove(call.number);
             call.onAnswered.run();
@@ -190,10 +187,9 @@ final class Updates<K, V> {
         @Override
         public void close() {
             isClosed = true;
-            ports.remove(name);
             awaitingTurn.remove(this);
-            if (hasClaimed) {
-                parts.sender.sendTurn(key.bytes(), Condition.ANY, Hints.Turn.end(ticket), outcome -> {});
+            if (claimed != null) {
+                parts.sender.endTurn(ticket);
             }
         }
 
@@ -222,8 +218,8 @@ final class Updates<K, V> {
     private final TimerScheduler<Command<K, V>> timers;
     private final Parts<K, V> parts;
     private final TreeMap<Long, Open> open = new TreeMap<>();
-    private final Map<KeyFunction<?>, Open> ofFunctions = new HashMap<>();
-    private final Map<LineName, Port> ports = new LinkedHashMap<>();
+    private final Map<FunctionCall<?>, Open> ofFunctions = new HashMap<>();
+    private final FunctionLines lines = new FunctionLines(Port::new);
     private final Set<Port> awaitingTurn = new LinkedHashSet<>();
     private final Set<Port> outliving = new HashSet<>();
     private final Patience<Command<K, V>> patience;
@@ -239,23 +235,21 @@ final class Updates<K, V> {
 
     /** Returns what ends the patience of the call. */
     Runnable add(
-            final EncodedKey key, final LockScope scope, final KeyFunction<?> function, final Runnable onAnswered) {
+            final Optional<EncodedKey> key,
+            final LockScope scope,
+            final FunctionCall<?> function,
+            final Runnable onAnswered) {
         if (ended.isPresent()) {
             function.fail(Reason.REFUSED, ended.orElseThrow().explanation());
             onAnswered.run();
             return () -> {};
         }
         final long number = ++lastNumber;
-        final FunctionLine line = ports.computeIfAbsent(
-                        new LineName(
-                                key.bytes(), function.kind(), function.kind() == KeyFunction.Kind.NESTED ? number : 0),
-                        name -> new Port(name, key))
-                .line;
-        final Open call = new Open(number, function, line, scope, onAnswered);
+        final Open call = new Open(number, function, scope, onAnswered);
         open.put(number, call);
         ofFunctions.put(function, call);
         patience.onCall();
-        line.add(function);
+        lines.add(function, key);
         return () -> expire(call);
     }
 
@@ -264,13 +258,12 @@ final class Updates<K, V> {
     }
 
     private void expire(final Open call) {
-        if (!open.containsKey(call.number)) {
-            return;
-        }
-        final NotDone<?, ?> refusal = isServing()
-                ? new NotDone<>(Reason.NOT_READY, call.line.whyLate(call.function))
-                : parts.sender.obstacle();
-        call.line.expire(call.function, refusal.reason(), refusal.explanation());
+        lines.lineOf(call.function).ifPresent(line -> {
+            final NotDone<?, ?> refusal = isServing()
+                    ? new NotDone<>(Reason.NOT_READY, line.whyLate(call.function))
+                    : parts.sender.obstacle();
+            line.expire(call.function, refusal.reason(), refusal.explanation());
+        });
     }
 
     /** Whether a write may still be repeated although one of its callers has been told that it is unknown. */
@@ -300,10 +293,10 @@ final class Updates<K, V> {
     /** Refuses all calls, except those whose write is under way: the replica answers for them. */
     void end(final ServiceEnd reason) {
         ended = Optional.of(reason);
-        List.copyOf(ports.values()).forEach(port -> port.line.end(reason.explanation()));
+        lines.end(reason.explanation());
     }
 
     boolean isIdle() {
-        return ports.isEmpty();
+        return lines.isIdle();
     }
 }

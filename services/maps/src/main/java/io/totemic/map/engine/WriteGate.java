@@ -22,8 +22,8 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Holds a write of this node back while a function has claimed its key, or until this node has seen the entries that
- * it replaces. Calls that must not overtake that write wait behind it. Usually nothing waits here.
+ * Holds a write of this node back while a function has claimed one of its keys, or until this node has seen the entries
+ * that it replaces. Calls that must not overtake that write wait behind it. Usually nothing waits here.
  */
 final class WriteGate<K, V> {
     /** A call that goes through the gate. */
@@ -142,7 +142,7 @@ final class WriteGate<K, V> {
         if (held.session != 0) {
             heldOfSessions.merge(held.session, 1, Integer::sum);
         }
-        writes.keys().forEach(key -> held.ahead.addAll(turns.at(key.bytes())));
+        held.ahead.addAll(turns.at(writes::changed));
         if (!held.ahead.isEmpty()) {
             giving.put(held.number, held);
             courtesy.onCall();

@@ -8,9 +8,7 @@ import io.totemic.map.EntryCodec;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Refusals;
 import io.totemic.map.ReplicatedMap.NotDone;
-import io.totemic.map.ReplicatedMap.Unmet;
 import io.totemic.map.ReplicatedMap.WriteReply;
-import io.totemic.map.ReplicatedMap.Written;
 import io.totemic.map.Write;
 import io.totemic.map.data.MapResult;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
@@ -52,12 +50,8 @@ record WriteOutcome(MapResult result, NotDone<?, ?> refusal) {
         if (refusal != null) {
             return new NotDone<>(refusal.reason(), refusal.explanation());
         }
-        if (!(result instanceof MapResult.Unmet unmet)) {
-            return new Written<>(((MapResult.Written) result).version());
-        }
-        final K key = writes.get(unmet.change()).key();
         try {
-            return new Unmet<>(key, codec.unmet(key, unmet));
+            return codec.resultOf(writes, result);
         } catch (final NotDoneException unreadable) {
             return new NotDone<>(unreadable.reason(), unreadable.explanation());
         }

@@ -98,7 +98,8 @@ final class MapCodecsTest {
         assertThat(state.fences().sweeps().highest()).isNotEqualTo(Place.NONE);
         assertThat(stored).startsWith(3);
         assertThat(MapCodecs.STATES.decode(stored)).isEqualTo(state);
-        assertThat(MapCodecs.STATES.encode(new MapMachine(MapState.EMPTY, null, null, null).beforeThirdEdition(state)))
+        assertThat(MapCodecs.STATES.encode(
+                        new MapMachine(MapState.EMPTY, null, null, null, null).beforeThirdEdition(state)))
                 .startsWith(2);
     }
 
@@ -118,7 +119,7 @@ final class MapCodecsTest {
     void shouldGiveRememberedResultsTheRevisionsOfANewLife() {
         final Place moved = new Place(8, 1);
         final MapMachine machine =
-                new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored);
+                new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored, () -> 0);
         final Stored entry = new Stored(VALUE, moved, Stored.NEVER, OWNER);
 
         assertThat(machine.renumberedResult(new MapResult.Written(VERSION, true, STORED), old -> moved))
@@ -134,7 +135,7 @@ final class MapCodecsTest {
         for (final Hints hints : List.of(
                 new Hints(true, false, 0, null),
                 new Hints(false, true, 255, null),
-                new Hints(false, false, 0, new Hints.Turn(1L << 40, 1_000)))) {
+                new Hints(false, false, 0, new Hints.Turn(1L << 40, 1_000, List.of())))) {
             final MapCommand hinted =
                     new MapCommand.Write(plain.changes(), plain.limitBytes(), hints, null, Testimony.NONE);
             assertRead(MapCodecs.COMMANDS, hinted);

@@ -11,6 +11,7 @@ import io.totemic.clientprotocol.QueueCall;
 import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
+import io.totemic.map.data.Message;
 import io.totemic.memory.StateLimit;
 import io.totemic.messaging.ShownValues;
 import io.totemic.queue.Delivery;
@@ -33,7 +34,7 @@ import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.GuestCall;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
-import io.totemic.spi.OpenState;
+import io.totemic.spi.Recipient;
 import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -53,7 +54,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** A queue on one node, as its application, its clients and operators use it. Safe from any thread. */
-public final class ProxyQueue implements QueueStore, OpenState {
+public final class ProxyQueue implements QueueStore, Recipient {
 
     private static final int CONSUMERS_MAX = 1_024;
 
@@ -205,6 +206,19 @@ public final class ProxyQueue implements QueueStore, OpenState {
         return placeOf(replica.executeAndWait(draftOf(job, Optional.empty())));
     }
 
+    @Override
+    public CompletableFuture<Optional<String>> receive(final Postmark postmark, final Message message) {
+        return replica.receive(
+                postmark,
+                draftOf(NewJob.of(message), Optional.empty()),
+                result -> result instanceof QueueResult.Full full ? Optional.of(whyFull(full)) : Optional.empty());
+    }
+
+    private String whyFull(final QueueResult.Full full) {
+        final QueueState state = replica.latest().orElseThrow().view().state();
+        return limit().onFull(full.bytes() - machine.bytesSetAside(state));
+    }
+
     private Draft<QueueState, QueueCommand> draftOf(final NewJob job, final Optional<GuestCall> guest) {
         final long sentMs = clock.millis();
         return new Draft<>(
@@ -229,8 +243,7 @@ public final class ProxyQueue implements QueueStore, OpenState {
 
     private Placed placeOf(final QueueResult result) {
         if (result instanceof QueueResult.Full full) {
-            final QueueState state = replica.latest().orElseThrow().view().state();
-            throw new NotDoneException(Reason.FULL, limit().onFull(full.bytes() - machine.bytesSetAside(state)));
+            throw new NotDoneException(Reason.FULL, whyFull(full));
         }
         if (result instanceof QueueResult.Added added) {
             return new Placed(added.place(), added.found());

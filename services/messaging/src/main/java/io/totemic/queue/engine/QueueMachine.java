@@ -76,6 +76,12 @@ record QueueMachine(Supplier<StateLimit> limit, ShownValues values, LongRuns lon
         return step.finish();
     }
 
+    /** A job whose id is taken is left out, as in any put. */
+    @Override
+    public boolean hasTaken(final QueueResult result) {
+        return !(result instanceof QueueResult.Full);
+    }
+
     @Override
     public boolean hasEditions() {
         return true;

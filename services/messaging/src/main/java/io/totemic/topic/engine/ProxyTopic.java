@@ -12,6 +12,7 @@ import io.totemic.map.NotDoneException;
 import io.totemic.map.Reason;
 import io.totemic.map.Subscription;
 import io.totemic.map.data.Bytes;
+import io.totemic.map.data.Message;
 import io.totemic.memory.StateLimit;
 import io.totemic.messaging.ShownValues;
 import io.totemic.replicated.Place;
@@ -25,7 +26,7 @@ import io.totemic.replicated.engine.ReplicatedService;
 import io.totemic.spi.GuestCall;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.NodeServices;
-import io.totemic.spi.OpenState;
+import io.totemic.spi.Recipient;
 import io.totemic.topic.From;
 import io.totemic.topic.TopicEngine;
 import io.totemic.topic.TopicStore;
@@ -34,6 +35,7 @@ import io.totemic.topic.core.TopicResult;
 import io.totemic.topic.core.TopicState;
 import io.totemic.topic.data.Page;
 import io.totemic.topic.data.Retention;
+import io.totemic.topic.data.StoredEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +50,7 @@ import org.apache.pekko.Done;
 import org.slf4j.Logger;
 
 /** The replica of a topic on this node, as bytes, for its application and for the clients that it acts for. */
-public final class ProxyTopic implements TopicStore, OpenState {
+public final class ProxyTopic implements TopicStore, Recipient {
 
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
 
@@ -214,6 +216,16 @@ public final class ProxyTopic implements TopicStore, OpenState {
         return placeOf(replica.executeAndWait(draftOf(key, value, Optional.empty())));
     }
 
+    @Override
+    public CompletableFuture<Optional<String>> receive(final Postmark postmark, final Message message) {
+        final var draft = draftOf(StoredEvent.keyOf(message.key()), message.value(), Optional.empty());
+        return replica.receive(postmark, draft, result -> switch (result) {
+            case TopicResult.Accepted _ -> Optional.empty();
+            case TopicResult.Full full -> Optional.of(limit(full.limitBytes()).onFull(full.bytes()));
+            default -> Optional.of("the topic was recovered from an older state");
+        });
+    }
+
     private Draft<TopicState, TopicCommand> draftOf(
             final Bytes key, final Bytes value, final Optional<GuestCall> guest) {
         final AtomicReference<Place> confirmed = new AtomicReference<>();
@@ -277,8 +289,8 @@ public final class ProxyTopic implements TopicStore, OpenState {
         final TopicState state = served;
         if (state == null) {
             // This runs on the actor, so it only fixes the start. Others may have published since this node joined.
-            return hasServed.thenApply(
-                    first -> Page.startingAfter(from instanceof From.Now ? served.agreedAt() : startOf(from, served)));
+            return hasServed.thenApply(first ->
+                    Page.startingAfter(from instanceof From.Now ? served.agreedAt() : startOf(from, served)));
         }
         final Place after = startOf(from, state);
         if (!state.isBehind(after)) {

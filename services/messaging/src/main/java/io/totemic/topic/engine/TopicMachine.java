@@ -65,6 +65,11 @@ final class TopicMachine
     }
 
     @Override
+    public boolean hasTaken(final TopicResult result) {
+        return result instanceof TopicResult.Accepted;
+    }
+
+    @Override
     public Timed timeOf(final TopicState state) {
         return state;
     }

@@ -179,8 +179,12 @@ final class Admission<S, C, R> {
     @MixedWith(Level.V0_6)
     private boolean isForOtherRing(final C command) {
         return command instanceof RepeatableMachine.Numbered<?> numbered
-                && numbered.command() instanceof Demanding demanding
-                && !demanding.isReadableAt(core.level());
+                && (isTooNew(numbered.command()) || isTooNew(numbered.upkeep()));
+    }
+
+    @MixedWith(Level.V0_6)
+    private boolean isTooNew(final Object part) {
+        return part instanceof Demanding demanding && !demanding.isReadableAt(core.level());
     }
 
     private boolean areSafe(final List<CallInOrder.Item<C>> commands) {

@@ -6,6 +6,7 @@ package io.totemic.replicated.engine;
 
 import io.totemic.async.LockScope;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestCall;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,8 +17,15 @@ import java.util.function.Consumer;
  * @param bytes about its length
  * @param isTimed whether it begins a time that is counted in ticks
  * @param guest empty unless it is sent for the session of a client
+ * @param relayed empty unless it is a message of a transaction
  */
-public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker, Optional<GuestCall> guest) {
+public record Draft<S, C>(
+        long bytes, boolean isTimed, Maker<S, C> maker, Optional<GuestCall> guest, Optional<Upkeep.Relayed> relayed) {
+
+    /** Of this node, or of a client if there is a guest. */
+    public Draft(final long bytes, final boolean isTimed, final Maker<S, C> maker, final Optional<GuestCall> guest) {
+        this(bytes, isTimed, maker, guest, Optional.empty());
+    }
 
     /** Of this node. */
     public Draft(final long bytes, final boolean isTimed, final Maker<S, C> maker) {
@@ -70,6 +78,17 @@ public record Draft<S, C>(long bytes, boolean isTimed, Maker<S, C> maker, Option
             @Override
             public Optional<GuestCall> guest() {
                 return guest;
+            }
+
+            @Override
+            public Optional<Upkeep> upkeep(final Observation<S> observation) {
+                return relayed.map(Upkeep.class::cast);
+            }
+
+            @Override
+            public Optional<String> refusalOn(final Observation<S> observation) {
+                return relayed.filter(message -> !message.isReadableAt(observation.level()))
+                        .map(message -> "a node of 0.6 is in the ring");
             }
 
             @Override

@@ -28,6 +28,11 @@ public interface HostingMachine<S, C, R> extends InspectableMachine<S, C, R> {
         return state;
     }
 
+    /** Whether the state has taken the message of a transaction that had this result. If not, it gets it again. */
+    default boolean hasTaken(final R result) {
+        return false;
+    }
+
     /** About the memory of the keys and values in a result, which all replicas remember for a while. */
     default long bytesOf(final R result) {
         return 0;

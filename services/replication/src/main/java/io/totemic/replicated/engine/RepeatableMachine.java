@@ -6,6 +6,7 @@ package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
 import io.totemic.UnreadableMessageException;
+import io.totemic.map.data.Serial;
 import io.totemic.memory.Footprint;
 import io.totemic.protocol.ByteSource;
 import io.totemic.protocol.group.GroupMember;
@@ -71,28 +72,34 @@ final class RepeatableMachine<S, C, R>
      * The state of the wrapped machine, the answers that were given to nodes, and the sessions of clients.
      *
      * @param limitBytes the stored limit; 0 if there is none
+     * @param marks the last message that the state has taken from each map
      */
-    record Remembered<S, R>(S state, Sessions<R> answered, Guests<R> guests, long limitBytes) {
+    record Remembered<S, R>(
+            S state, Sessions<R> answered, Guests<R> guests, long limitBytes, TreePMap<String, Serial> marks) {
 
         /** Without guests and limit. */
         static <S, R> Remembered<S, R> of(final S state, final Sessions<R> answered) {
-            return new Remembered<>(state, answered, Guests.none(), 0);
+            return new Remembered<>(state, answered, Guests.none(), 0, TreePMap.empty());
         }
 
         Remembered<S, R> with(final Guests<R> others) {
-            return new Remembered<>(state, answered, others, limitBytes);
+            return new Remembered<>(state, answered, others, limitBytes, marks);
         }
 
         Remembered<S, R> with(final Sessions<R> others) {
-            return new Remembered<>(state, others, guests, limitBytes);
+            return new Remembered<>(state, others, guests, limitBytes, marks);
         }
 
         Remembered<S, R> withState(final S other) {
-            return new Remembered<>(other, answered, guests, limitBytes);
+            return new Remembered<>(other, answered, guests, limitBytes, marks);
         }
 
         Remembered<S, R> withLimit(final long bytes) {
-            return new Remembered<>(state, answered, guests, bytes);
+            return new Remembered<>(state, answered, guests, bytes, marks);
+        }
+
+        Remembered<S, R> withMarks(final TreePMap<String, Serial> others) {
+            return new Remembered<>(state, answered, guests, limitBytes, others);
         }
     }
 
@@ -166,6 +173,9 @@ final class RepeatableMachine<S, C, R>
         if (command.upkeep() instanceof Upkeep.Leap leap && leap.isValidAt(place)) {
             return leap(execute(state, command, sender, place), leap, sender, place);
         }
+        if (command.upkeep() instanceof Upkeep.Relayed relayed) {
+            return take(state, command, relayed, sender, place);
+        }
         if (command.guest() != null && !(command.guest() instanceof GuestCommand.Send)) {
             return new Applied<>(rules.apply(state, command.guest(), sender, place), new Result<>(client, true, null));
         }
@@ -179,6 +189,29 @@ final class RepeatableMachine<S, C, R>
         return send.number() == 0
                 ? execute(state, command, guest.member(), place)
                 : rules.write(state, command, send, guest, place);
+    }
+
+    /** The mark recognises a repetition from any node, so the answer need not be remembered. A repetition has none. */
+    private Applied<Remembered<S, R>, Result<R>> take(
+            final Remembered<S, R> state,
+            final Numbered<C> command,
+            final Upkeep.Relayed relayed,
+            final GroupMember sender,
+            final Place place) {
+        final Serial mark = state.marks().getOrDefault(relayed.source(), Serial.NONE);
+        if (!relayed.serial().isAfter(mark)) {
+            return new Applied<>(state, new Result<>(command.client(), true, null));
+        }
+        if (relayed.after().isAfter(mark)) {
+            return new Applied<>(state, Result.refused(GuestCommand.Refusal.TOO_EARLY));
+        }
+        final Applied<S, R> applied = machine.apply(state.state(), command.command(), sender, place);
+        final Remembered<S, R> next = state.withState(applied.state());
+        return new Applied<>(
+                rules.machine().hasTaken(applied.result())
+                        ? next.withMarks(state.marks().plus(relayed.source(), relayed.serial()))
+                        : next,
+                new Result<>(command.client(), true, applied.result()));
     }
 
     /** Adds the other ticks of a leap to its first one, if that has counted. */
@@ -218,7 +251,8 @@ final class RepeatableMachine<S, C, R>
                                 ? answered.with(client, command.number(), command.heardBelow(), applied.result())
                                 : answered,
                         state.guests(),
-                        state.limitBytes()),
+                        state.limitBytes(),
+                        state.marks()),
                 new Result<>(client, true, applied.result()));
     }
 
@@ -256,7 +290,8 @@ final class RepeatableMachine<S, C, R>
                 inspectable.renumbered(state.state(), places),
                 state.answered().withEach(renumber),
                 rules == null ? state.guests() : state.guests().withEach(renumber, rules.machine()::bytesOf),
-                state.limitBytes());
+                state.limitBytes(),
+                state.marks());
     }
 
     @Override

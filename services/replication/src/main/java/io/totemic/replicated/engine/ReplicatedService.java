@@ -16,21 +16,26 @@ import io.totemic.calls.ServiceEnd;
 import io.totemic.map.BlockingCall;
 import io.totemic.map.Reason;
 import io.totemic.map.Refusals;
+import io.totemic.replicated.ReplicatedStateMachine;
 import io.totemic.replicated.ReplicatedStateMachine.Answer;
 import io.totemic.replicated.ReplicatedStateMachine.Command;
 import io.totemic.replicated.ReplicatedType;
 import io.totemic.replicated.Role;
 import io.totemic.replicated.engine.ReplicaSignal.CallRead;
+import io.totemic.replicated.engine.core.Upkeep;
 import io.totemic.spi.GuestRequest;
 import io.totemic.spi.Keeping;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
+import io.totemic.spi.Recipient;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -143,6 +148,24 @@ public final class ReplicatedService<S, C, R> implements OpenState {
      */
     public void submit(final Draft<S, C> draft, final Consumer<Answer<R>> client) {
         actor.tell(new ReplicaSignal.CallDraft<>(draft, LockScope.NONE, new Reply<>(), client));
+    }
+
+    /**
+     * Does what {@link Recipient#receive} says, with the command for the message.
+     *
+     * @param obstacle says why a command with this result has not added the message; empty if it has
+     */
+    public CompletableFuture<Optional<String>> receive(
+            final Recipient.Postmark postmark, final Draft<S, C> draft, final Function<R, Optional<String>> obstacle) {
+        final var relayed = new Upkeep.Relayed(postmark.source(), postmark.after(), postmark.serial());
+        final CompletableFuture<Optional<String>> outcome = new CompletableFuture<>();
+        submit(
+                new Draft<>(draft.bytes(), draft.isTimed(), draft.maker(), Optional.empty(), Optional.of(relayed)),
+                answer -> outcome.complete(
+                        answer instanceof ReplicatedStateMachine.Done<R> done
+                                ? Optional.ofNullable(done.result()).flatMap(obstacle)
+                                : Optional.of(Refusals.of(answer, role()).explanation())));
+        return outcome;
     }
 
     @Override

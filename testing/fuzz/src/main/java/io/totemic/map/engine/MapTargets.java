@@ -15,8 +15,13 @@ import io.totemic.map.core.Testimony;
 import io.totemic.map.data.Bytes;
 import io.totemic.map.data.Change;
 import io.totemic.map.data.Condition;
+import io.totemic.map.data.Extras;
 import io.totemic.map.data.Fence;
 import io.totemic.map.data.MapResult;
+import io.totemic.map.data.Message;
+import io.totemic.map.data.RangeCondition;
+import io.totemic.map.data.Serial;
+import io.totemic.map.data.Span;
 import io.totemic.memory.Footprint;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
@@ -32,7 +37,7 @@ public final class MapTargets {
     private static final Place VERSION = new Place(4, 7);
     private static final Place PLACE = new Place(4, 8);
     private static final MapMachine MACHINE =
-            new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored);
+            new MapMachine(MapState.EMPTY, state -> Footprint.NONE, key -> key, stored -> stored, () -> 0);
 
     private static final MapCommand.Write FIRST = new MapCommand.Write(
             List.of(
@@ -56,12 +61,27 @@ public final class MapTargets {
     private static final MapCommand.Write HINTED = new MapCommand.Write(
             FIRST.changes().subList(1, 2),
             MapSettings.LIMIT_BYTES,
-            new Hints(true, false, 1, new Hints.Turn(3, 1_000)),
+            new Hints(true, false, 1, new Hints.Turn(3, 1_000, List.of(Span.of(bytes(2))))),
             null,
             Testimony.NONE);
 
     private static final MapCommand.Write FENCED = new MapCommand.Write(
             HINTED.changes(), MapSettings.LIMIT_BYTES, Hints.NONE, Fence.of("lock", VERSION), Testimony.NONE);
+
+    private static final MapCommand.Write TRANSACTION = new MapCommand.Write(
+            List.of(Change.removalOfPrefix(bytes(2))),
+            MapSettings.LIMIT_BYTES,
+            Hints.NONE,
+            null,
+            Testimony.NONE,
+            new Extras(
+                    List.of(new RangeCondition(new Span(bytes(1), bytes(0), bytes(1)), 1, VERSION)),
+                    List.of(
+                            new Message(Message.Kind.JOB, "q", null, bytes(7), 0, 5L, "trace"),
+                            Message.event("t", "k", bytes(8)))),
+            2);
+
+    private static final MapCommand DELIVERED = new MapCommand.Delivered("totemic.topic/t", new Serial(PLACE, 1));
 
     /** In this map, keys that begin with the same byte are equal. */
     private static final MapState STATE = MapState.EMPTY
@@ -75,7 +95,7 @@ public final class MapTargets {
     public static FuzzTarget commands() {
         return new CodecTarget<>(
                 MapCodecs.COMMANDS,
-                List.of(FIRST, SECOND, new MapCommand.Tick(1), HINTED, FENCED),
+                List.of(FIRST, SECOND, new MapCommand.Tick(1), HINTED, FENCED, TRANSACTION, DELIVERED),
                 command -> apply(STATE, command));
     }
 
@@ -89,6 +109,7 @@ public final class MapTargets {
                         new MapResult.Full(1_000),
                         new MapResult.Stale(VERSION),
                         new MapResult.Ticked(true),
+                        new MapResult.RangeChanged(1),
                         new MapResult.Written(VERSION, true, STATE.entries().get(bytes(2)))),
                 result -> {});
     }
@@ -100,7 +121,8 @@ public final class MapTargets {
                 List.of(
                         MapState.EMPTY,
                         STATE,
-                        STATE.write(FENCED, WRITER, PLACE).state()),
+                        STATE.write(FENCED, WRITER, PLACE).state(),
+                        STATE.write(TRANSACTION, WRITER, VERSION).state()),
                 state -> apply(state, SECOND));
     }
 

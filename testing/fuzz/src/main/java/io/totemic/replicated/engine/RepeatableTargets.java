@@ -7,6 +7,7 @@ package io.totemic.replicated.engine;
 import io.totemic.PayloadCodec;
 import io.totemic.fuzz.CodecTarget;
 import io.totemic.fuzz.FuzzTarget;
+import io.totemic.map.data.Serial;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.group.GroupMember;
 import io.totemic.replicated.ExactlyOnce;
@@ -19,6 +20,7 @@ import io.totemic.spi.Visit;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.pcollections.TreePMap;
 
 /** What {@link ExactlyOnce} adds to the commands and states of a state machine. */
 public final class RepeatableTargets {
@@ -41,7 +43,15 @@ public final class RepeatableTargets {
                                         numbered(1, example),
                                         numbered(2, example),
                                         new Numbered<>(CLIENT, 7, 7, false, null, new Upkeep.Leap(CLIENT, 60), example),
-                                        new Numbered<C>(CLIENT, 8, 8, false, null, new Upkeep.Limit(4_096), null)),
+                                        new Numbered<C>(CLIENT, 8, 8, false, null, new Upkeep.Limit(4_096), null),
+                                        new Numbered<>(
+                                                CLIENT,
+                                                9,
+                                                9,
+                                                false,
+                                                null,
+                                                new Upkeep.Relayed("m", Serial.NONE, new Serial(PLACE, 1)),
+                                                example)),
                                 ofGuest(example))
                         .toList(),
                 command -> repeatable.apply(state, command, SENDER, PLACE));
@@ -59,6 +69,7 @@ public final class RepeatableTargets {
                 List.of(
                         after(repeatable, example),
                         after(repeatable, example).withLimit(4_096),
+                        after(repeatable, example).withMarks(TreePMap.singleton("m", new Serial(PLACE, 1))),
                         withGuest(repeatable, example)),
                 state -> repeatable.apply(state, numbered(2, example), SENDER, PLACE));
     }

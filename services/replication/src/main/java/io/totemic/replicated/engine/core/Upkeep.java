@@ -4,6 +4,9 @@
  */
 package io.totemic.replicated.engine.core;
 
+import io.totemic.map.data.Serial;
+import io.totemic.protocol.Level;
+import io.totemic.protocol.MixedWith;
 import io.totemic.replicated.Place;
 
 /**
@@ -21,6 +24,20 @@ public sealed interface Upkeep {
 
         public boolean isValidAt(final Place place) {
             return place.life() == after.life() && place.index() == after.index() + 1;
+        }
+    }
+
+    /**
+     * The command is a message from the outbox of a map. It is applied only if it is the next one from there.
+     *
+     * @param source the name of that map
+     * @param after the message before it; {@link Serial#NONE} if the state is known to have all earlier ones
+     */
+    record Relayed(String source, Serial after, Serial serial) implements Upkeep, Demanding {
+        @Override
+        @MixedWith(Level.V0_6)
+        public boolean isReadableAt(final Level level) {
+            return level.hasTransactions();
         }
     }
 
