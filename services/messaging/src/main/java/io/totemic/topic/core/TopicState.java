@@ -85,6 +85,11 @@ public record TopicState(
         return place.compareTo(last) > 0 && !place.equals(Page.justAfter(last));
     }
 
+    /** Where the log ended at the last agreement. A place without an event could later pass for a lost event. */
+    public Place endAtAgreement() {
+        return agreedAt.compareTo(log.floor()) < 0 ? agreedAt : log.knownUpTo(agreedAt);
+    }
+
     /** How many events this retention would remove at once. */
     public long eventsBeyond(final Retention next) {
         return log.within(next, tick).removed() - log.removed();

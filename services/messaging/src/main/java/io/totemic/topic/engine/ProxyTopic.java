@@ -290,7 +290,7 @@ public final class ProxyTopic implements TopicStore, Recipient {
         if (state == null) {
             // This runs on the actor, so it only fixes the start. Others may have published since this node joined.
             return hasServed.thenApply(first ->
-                    Page.startingAfter(from instanceof From.Now ? served.agreedAt() : startOf(from, served)));
+                    Page.startingAfter(from instanceof From.Now ? served.endAtAgreement() : startOf(from, served)));
         }
         final Place after = startOf(from, state);
         if (!state.isBehind(after)) {

@@ -110,6 +110,30 @@ final class SimulatedTopicTest {
         }
     }
 
+    /** Seed 369718444065 of the history: the start was a place without an event, and passed for a lost event. */
+    @SimulatedTest(seeds = 2)
+    void shouldReportNoGapAfterAStartBetweenTwoBlackouts(final SimulatedCluster given) {
+        start(given, DURABLE);
+        publish(one, "a");
+        cluster.kill(1, 2, 3).runFor(A_WHILE).start().awaitOneRing();
+        final List<Place> starts = new ArrayList<>();
+        open(2, DURABLE).subscribe(From.now(), "", new TopicListener<String>() {
+            @Override
+            public void onStarted(final Place after) {
+                starts.add(after);
+            }
+
+            @Override
+            public void onEvent(final Place place, final String key, final String value) {}
+        });
+        cluster.runUntil("the subscriber has started", () -> !starts.isEmpty(), A_WHILE);
+        cluster.runFor(SOON).kill(1, 2, 3).runFor(A_WHILE).start().awaitOneRing();
+        two = open(2, DURABLE);
+        publish(two, "b");
+
+        assertThat(read(two, From.after(starts.getFirst()))).containsExactly("b");
+    }
+
     @SimulatedTest(seeds = 2)
     void shouldKeepTheRetentionOfTheApplicationBesideKeepersAndClients(final SimulatedCluster given) {
         start(given, DURABLE.withMaxEvents(2));
