@@ -216,6 +216,7 @@ tests:
       - {series: 'totemic_queue_unattended_jobs{job="t", instance="a", group="q"}', values: "9x4 0x4 9x40"}
       - {series: 'totemic_queue_late_schedules{job="t", instance="a", group="q"}', values: "0x8 1x40"}
       - {series: 'totemic_role_workloads{job="t", instance="a", group="r", state="vacant"}', values: "2x2 0x5 2x40"}
+      - {series: 'totemic_map_stalled_messages{job="t", instance="a", group="m"}', values: "3x48"}
     alert_rule_test:
       - {eval_time: 1m, alertname: TotemicDeadJobs}
       - {eval_time: 6m, alertname: TotemicQueueWithoutConsumer}
@@ -232,6 +233,11 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: t, group: q}
             exp_annotations: {summary: "q has 9 ready jobs and no consumer"}
+      - eval_time: 3m
+        alertname: TotemicMessagesStalled
+        exp_alerts:
+          - exp_labels: {severity: warning, job: t, group: m}
+            exp_annotations: {summary: "m holds 3 jobs or events that their queue or topic does not take"}
       - eval_time: 9m
         alertname: TotemicScheduleLate
         exp_alerts:

@@ -211,6 +211,13 @@ groups:
           summary: "A repeated job of {{ $labels.group }} has not begun when it was due"
           description: "The log of each node names the job. It lacks a consumer with a free slot, or clocks are wrong."
 
+      - alert: TotemicMessagesStalled
+        expr: max by (job, namespace, group) (totemic_map_stalled_messages) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.group }} holds {{ $value }} jobs or events that their queue or topic does not take"
+
       - alert: TotemicRoleVacant
         expr: max by (job, namespace, group) (totemic_role_workloads{state="vacant"}) > 0
         for: 2m
