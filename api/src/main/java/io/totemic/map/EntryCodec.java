@@ -288,7 +288,8 @@ public record EntryCodec<K, V>(PayloadCodec<K> keys, PayloadCodec<V> values, boo
         if (prefix instanceof String text) {
             return text;
         }
-        throw new IllegalArgumentException("only keys that are strings have a prefix");
+        throw new IllegalArgumentException(
+                "only keys that are strings have a prefix: use a map that is opened with String.class");
     }
 
     /** Empty unless this process reads the key as a string. */

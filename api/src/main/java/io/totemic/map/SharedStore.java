@@ -29,7 +29,8 @@ public interface SharedStore extends Transactions, AutoCloseable {
      * refuses {@code destroy} and {@code setLimitBytes}.
      *
      * @param name not empty, and without a slash
-     * @param keys {@code String}, {@code Long}, {@code Integer} or {@code UUID}
+     * @param keys {@code String}, {@code Long}, {@code Integer} or {@code UUID}. A map with other keys can be opened
+     *     with {@code String} too, for pages and counts
      * @throws IllegalArgumentException for another name or type of keys, or if the map is open with other types
      */
     default <K, V> SharedMap<K, V> map(final String name, final Class<K> keys, final Class<V> values) {

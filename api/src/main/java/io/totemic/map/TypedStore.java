@@ -43,7 +43,9 @@ public final class TypedStore implements SharedStore {
         final SectionKeys<K> ofKeys = SectionKeys.of(name, keys);
         final List<?> types = List.of(ofKeys.type(), values.type());
         final String title = name + " of " + whole.name;
-        final Section section = sections.computeIfAbsent(name, same -> {
+        // All keys are text in the store, so each map can also be opened with strings, which have prefixes.
+        final String view = keys == String.class ? ofKeys.prefix() : name;
+        final Section section = sections.computeIfAbsent(view, same -> {
             final var store = new SectionStore<>(whole.store, ofKeys, (PayloadCodec<V>) codecs.of(values));
             return new Section(types, new TypedMap<>(title, store, whole.activities, whole.namePrefix));
         });

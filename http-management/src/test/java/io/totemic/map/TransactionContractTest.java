@@ -96,6 +96,24 @@ final class TransactionContractTest {
 
     @ParameterizedTest
     @EnumSource
+    void shouldListAMapWithOtherKeysAsText(final Side side) {
+        open(side);
+        final SharedMap<Long, String> orders = bank.map("orders", Long.class, String.class);
+        final SharedMap<String, String> asText = bank.map("orders", String.class, String.class);
+        orders.asMap().put(9L, "tea");
+
+        final Map<String, String> page = bank.transactAndWait(tx -> {
+            orders.put(tx, 10L, "milk");
+            return asText.readPage(tx, "", 5);
+        });
+
+        assertThat(page).containsExactly(Map.entry("10", "milk"), Map.entry("9", "tea"));
+        assertThatThrownBy(() -> bank.transactAndWait(tx -> orders.countPrefix(tx, 1L)))
+                .hasMessageContaining("opened with String.class");
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void shouldChangeSeveralMapsAndPassOnAJobAndAnEvent(final Side side) throws InterruptedException {
         open(side);
         final SharedMap<UUID, Receipt> receipts = bank.map("receipts", UUID.class, Receipt.class);

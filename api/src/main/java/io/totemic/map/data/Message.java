@@ -4,8 +4,6 @@
  */
 package io.totemic.map.data;
 
-import io.totemic.replicated.StateKind;
-
 /**
  * A job or an event that a write hands to its map, which passes it on.
  *
@@ -21,13 +19,13 @@ public record Message(Kind kind, String recipient, String key, Bytes value, int 
 
     /** Stored as its position, so a new one comes last. */
     public enum Kind {
-        JOB("queue"),
-        EVENT("topic");
+        JOB("totemic.queue/"),
+        EVENT("totemic.topic/");
 
-        private final String noun;
+        private final String groupPrefix;
 
-        Kind(final String noun) {
-            this.noun = noun;
+        Kind(final String groupPrefix) {
+            this.groupPrefix = groupPrefix;
         }
     }
 
@@ -37,7 +35,7 @@ public record Message(Kind kind, String recipient, String key, Bytes value, int 
 
     /** The group of the replicas of the recipient. */
     public String group() {
-        return StateKind.of(kind.noun).groupOf(recipient);
+        return kind.groupPrefix + recipient;
     }
 
     /** What it counts towards the size of its map. All builds must get the same number. */

@@ -65,7 +65,8 @@ final class PlainSessionTest {
         final var seen = cluster.client(2).totemic().map("up", String.class, String.class);
         final Bytes text = Bytes.of(new byte[] {'a'});
         final Edit edit = new Edit(EncodedKey.exactly(text), Change.Action.PUT, text, null, null, null, true);
-        assertThat(call(new MapCall.Write("up", true, null, session, List.of(edit), false, false, null, null, null, null, null, null)))
+        assertThat(call(new MapCall.Write(
+                        "up", true, null, session, List.of(edit), false, false, null, null, null, null, null, null)))
                 .isInstanceOf(Answer.Written.class);
         assertThat(cluster.await(seen.read(), A_WHILE).size()).isOne();
 

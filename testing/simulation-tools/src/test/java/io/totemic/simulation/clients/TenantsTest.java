@@ -213,7 +213,19 @@ final class TenantsTest {
         assertThat(call(
                         rights,
                         new MapCall.Write(
-                                rights.name() + "/a", true, null, null, List.of(edit), false, false, null, null, null, null, null, null)))
+                                rights.name() + "/a",
+                                true,
+                                null,
+                                null,
+                                List.of(edit),
+                                false,
+                                false,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                null)))
                 .isInstanceOf(Answer.Written.class);
     }
 }
