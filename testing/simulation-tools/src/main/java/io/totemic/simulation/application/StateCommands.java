@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /** What {@code totemic state} and {@code totemic data restore} do to the directory of a simulated host that is down. */
-final class StateCommands {
+public final class StateCommands {
     private static final List<String> DURABLE = List.of("totemic.map/", "totemic.queue/", "totemic.topic/");
 
     /** The command skips the revisions of a day, for the sake of older builds. */
@@ -32,16 +32,16 @@ final class StateCommands {
 
     /** One state in a backup. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Saved(String group, Version version, byte[] snapshot, long takenAtMs) {}
+    public record Saved(String group, Version version, byte[] snapshot, long takenAtMs) {}
 
     private StateCommands() {}
 
     /** Whether the application stores the state of this group. */
-    static boolean isDurable(final String group) {
+    public static boolean isDurable(final String group) {
         return DURABLE.stream().anyMatch(group::startsWith);
     }
 
-    static void setAside(final SimulatedHost host, final NodeId node) {
+    public static void setAside(final SimulatedHost host, final NodeId node) {
         final SortedMap<String, byte[]> directory = host.copyDirectory();
         directory.keySet().removeIf(name -> name.startsWith(SimulatedHost.REPLICAS));
         host.putDirectory(directory);
@@ -94,7 +94,7 @@ final class StateCommands {
         host.putDirectory(directory);
     }
 
-    static void restore(final SimulatedHost host, final NodeId node, final List<Saved> backup) {
+    public static void restore(final SimulatedHost host, final NodeId node, final List<Saved> backup) {
         raiseRingSequence(host, node);
         for (final Saved state : backup) {
             final StateLabel label =

@@ -112,6 +112,9 @@ public enum HistoryKind {
     /** A busy map, confirmed by all nodes, a majority or the disks, while its sequencer or a follower fails. */
     SEQUENCER(SequencerHistory::new),
 
+    /** Transactions with ranges, jobs and events, through power failures and restores: they must be serialisable. */
+    BANK(BankHistory::new),
+
     /** All services together, on nodes, keepers and clients, through every fault and the procedures of the manual. */
     APPLICATION(cluster -> new ApplicationHistory(cluster, ApplicationRun.Scope.EVERYTHING)),
 

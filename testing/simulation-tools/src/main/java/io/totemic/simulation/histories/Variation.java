@@ -87,6 +87,7 @@ public record Variation(
                     CLIENTS,
                     TOPIC,
                     QUEUE,
+                    BANK,
                     LEASED_READS -> EnumSet.complementOf(EnumSet.of(Setting.LEASED_READS));
             case LARGE_MAP -> EnumSet.complementOf(EnumSet.of(Setting.BLOCKED_REPLICAS));
             case LARGE_LOCK_TABLE, ROLLING_RESTARTS, SEQUENCER, MOVES, WAITING ->
@@ -116,6 +117,8 @@ public record Variation(
             case SICK_PAIRS -> List.of(5, 5, 5, 6, 7);
             // These are hosts, of which one may be a spare.
             case APPLICATION, ROLLOUTS -> List.of(3, 4, 4, 4, 5, 5);
+            // Each restore starts all nodes again.
+            case BANK -> List.of(3, 3, 4, 5);
             // It runs for many minutes.
             case WAITING -> List.of(3, 3, 4);
             case MANY_NODES -> List.of(8, 8, 12, 16);
