@@ -126,7 +126,7 @@ final class DeployedMetricsTest {
                 "promtool is not installed (Debian package prometheus)");
         assertThat(promtool(null, "test", "rules", RULES + "/totemic.rules.test.yml"))
                 .contains("SUCCESS");
-        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("34 rules found");
+        assertThat(promtool(null, "check", "config", RULES + "/prometheus.yml")).contains("35 rules found");
 
         final StringBuilder rules = new StringBuilder("groups:\n- name: dashboard\n  rules:\n");
         for (final String query : queries()) {
