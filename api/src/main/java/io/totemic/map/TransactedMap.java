@@ -4,8 +4,10 @@
  */
 package io.totemic.map;
 
+import io.totemic.UnreadableMessageException;
 import io.totemic.annotation.InternalApi;
 import io.totemic.map.data.Span;
+import io.totemic.map.data.Stored;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +27,7 @@ public sealed class TransactedMap<K, V> implements TransactionalMap<K, V> permit
     }
 
     private Workspace workspaceOf(final Transaction transaction) {
-        return transaction.of(name, store.identity());
+        return Objects.requireNonNull(transaction, "transaction").of(name, store.identity());
     }
 
     private EncodedKey encode(final K key) {
@@ -35,7 +37,17 @@ public sealed class TransactedMap<K, V> implements TransactionalMap<K, V> permit
 
     @Override
     public Optional<V> get(final Transaction transaction, final K key) {
-        return Optional.ofNullable(workspaceOf(transaction).find(encode(key))).map(store.codec()::value);
+        return Optional.ofNullable(workspaceOf(transaction).find(encode(key))).map(stored -> decode(key, stored));
+    }
+
+    /** A function reads many entries, so its failure must say which one it cannot read. */
+    private V decode(final K key, final Stored stored) {
+        try {
+            return store.codec().value(stored);
+        } catch (final UnreadableMessageException e) {
+            throw new UnreadableMessageException(
+                    "the value of " + key + " in map " + name + " cannot be read: " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -63,9 +75,10 @@ public sealed class TransactedMap<K, V> implements TransactionalMap<K, V> permit
                 range.after().map(key -> encode(key).bytes()).orElse(null),
                 null);
         final SequencedMap<K, V> page = new LinkedHashMap<>();
-        workspaceOf(transaction)
-                .first(span, range.limit())
-                .forEach((key, stored) -> page.put(codec.key(key), codec.value(stored)));
+        workspaceOf(transaction).first(span, range.limit()).forEach((key, stored) -> {
+            final K decoded = codec.key(key);
+            page.put(decoded, decode(decoded, stored));
+        });
         return page;
     }
 

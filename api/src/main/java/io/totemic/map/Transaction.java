@@ -60,7 +60,8 @@ public final class Transaction {
         final Transaction running = RUNNING.get();
         if (running != null) {
             running.stray = new IllegalStateException("the function of a transaction has called a map, a queue or a"
-                    + " topic without that transaction: pass it as the first argument, or make the call outside");
+                    + " topic without that transaction: pass it as the first argument, or make the call outside."
+                    + " Transactions cannot be nested");
             throw running.stray;
         }
     }

@@ -127,7 +127,7 @@ public final class TypedQueue<T> implements WorkQueue<T> {
 
     private void addTo(final Transaction transaction, final String id, final T value, final Due due) {
         if (isClosed()) {
-            throw new NotDoneException(Reason.REFUSED, "the queue is closed");
+            throw new NotDoneException(Reason.REFUSED, "queue " + name + " is closed or destroyed: open it again");
         }
         transaction.send(
                 BlockingCall.await(add(id, value, due, null, false, CompletableFuture::completedFuture))

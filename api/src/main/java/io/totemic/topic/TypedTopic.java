@@ -71,7 +71,7 @@ public sealed class TypedTopic<T> implements Topic<T> permits ReplicatedTopic {
         final var _ = keyOf(key);
         Objects.requireNonNull(value, "value");
         if (isClosed()) {
-            throw new NotDoneException(Reason.REFUSED, "the topic is closed");
+            throw new NotDoneException(Reason.REFUSED, "topic " + name + " is closed or destroyed: open it again");
         }
         transaction.send(Message.event(name, key, encode(value)), activities);
     }

@@ -433,7 +433,8 @@ final class HttpTransport extends RealTimeTransport {
         if (json.length > Limits.BODY_BYTES_MAX) {
             return new Failed(
                     Failure.DENIED,
-                    "the call has " + json.length + " bytes as JSON, must have at most " + Limits.BODY_BYTES_MAX);
+                    "the call has " + json.length + " bytes as JSON, must have at most " + Limits.BODY_BYTES_MAX
+                            + ": make fewer changes in one write or transaction");
         }
         boolean mayBeSent = false;
         try {

@@ -110,6 +110,10 @@ final class TransactionContractTest {
         assertThat(page).containsExactly(Map.entry("10", "milk"), Map.entry("9", "tea"));
         assertThatThrownBy(() -> bank.transactAndWait(tx -> orders.countPrefix(tx, 1L)))
                 .hasMessageContaining("opened with String.class");
+        final SharedMap<Long, Receipt> mistyped = bank.map("balances", Long.class, Receipt.class);
+        balances.asMap().put("7", 1L);
+        assertThatThrownBy(() -> bank.transactAndWait(tx -> mistyped.get(tx, 7L)))
+                .hasMessageContaining("the value of 7 in map balances of " + name);
     }
 
     @ParameterizedTest
