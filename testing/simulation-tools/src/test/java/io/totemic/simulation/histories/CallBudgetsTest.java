@@ -91,7 +91,10 @@ final class CallBudgetsTest {
         // Each disk may have been syncing for an earlier call when the count began.
         assertThat(after.syncs - before.syncs)
                 .as("syncs of %s", each)
-                .isLessThanOrEqualTo(budget.syncs == 0 ? 0 : budget.syncs * measured + cluster.all().size());
+                .isLessThanOrEqualTo(
+                        budget.syncs == 0
+                                ? 0
+                                : budget.syncs * measured + cluster.all().size());
         assertThat(each.messages).as("messages of %s", each).isBetween(1.0, budget.messages + 0.5);
     }
 
