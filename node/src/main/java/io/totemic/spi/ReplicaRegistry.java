@@ -100,6 +100,7 @@ public final class ReplicaRegistry {
         private volatile Supplier<Content> content = () -> Content.Lists.NONE;
         private volatile Supplier<List<GuestView>> guests = List::of;
         private final CompletableFuture<Done> closed = new CompletableFuture<>();
+        private final List<Export> exports = new CopyOnWriteArrayList<>();
 
         private Registration(final long number, final String group, final ActorRef<ReplicaCommand> replica) {
             this.number = number;
@@ -204,10 +205,21 @@ public final class ReplicaRegistry {
             return CompletableFuture.anyOf(gone, closed);
         }
 
+        private void export(final Export export) {
+            exports.add(export);
+            final var _ = export.records().whenComplete((records, failure) -> exports.remove(export));
+            if (closed.isDone()) {
+                failAsClosed(export);
+            } else {
+                replica.tell(export);
+            }
+        }
+
         @Override
         public void close() {
             registrations.remove(number);
             closed.complete(Done.getInstance());
+            exports.forEach(ReplicaRegistry::failAsClosed);
         }
     }
 
@@ -300,7 +312,7 @@ public final class ReplicaRegistry {
 
     /**
      * Sends {@link Export} to these replicas, and fixes the cut when all are ready or have failed. The caller needs a
-     * timeout, since a replica may end before it reads that.
+     * timeout, since a replica may hang.
      */
     public Map<String, CompletableFuture<Exported>> export(final List<String> groups, final Cut cut) {
         final Map<String, Registration> open = oldestByGroup();
@@ -311,14 +323,18 @@ public final class ReplicaRegistry {
             records.put(group, export.records());
             ready.add(CompletableFuture.anyOf(export.isReady(), export.records()));
             if (open.containsKey(group)) {
-                open.get(group).replica.tell(export);
+                open.get(group).export(export);
             } else {
-                export.records().completeExceptionally(new IllegalStateException("it is closed"));
+                failAsClosed(export);
             }
         }
         final var _ = CompletableFuture.allOf(ready.toArray(CompletableFuture<?>[]::new))
                 .whenComplete((all, someFailure) -> cut.fix());
         return records;
+    }
+
+    private static void failAsClosed(final Export export) {
+        export.records().completeExceptionally(new IllegalStateException("it is closed"));
     }
 
     private Map<String, Registration> oldestByGroup() {

@@ -59,7 +59,7 @@ public final class BackupAttempt implements AutoCloseable {
                 cut);
     }
 
-    /** Never completes if a replica ends before it answers. */
+    /** Does not complete while a replica hangs. */
     public CompletableFuture<?> whenAnswered() {
         return CompletableFuture.allOf(Stream.concat(Stream.of(inventory), reads.values().stream())
                         .toArray(CompletableFuture<?>[]::new))

@@ -73,4 +73,20 @@ final class BackupCutTest {
                 .toList();
         assertThat(included).hasSizeGreaterThanOrEqualTo(confirmedBefore).last().isEqualTo(included.size() - 1);
     }
+
+    /** Seed 496830774991 of the rollouts: a backup used up its time, and then failed, instead of trying again. */
+    @SimulatedTest(seeds = 1)
+    void shouldNotWaitForAReplicaThatHasEnded(final SimulatedCluster given) {
+        cluster = given.start().awaitOneRing();
+        final ReplicaRegistry registry = NodeServices.of(cluster.totemic(2)).registry();
+        final var replica = registry.register("ending", cluster.spawn(2, "ending", node -> Behaviors.ignore()));
+        final Cut cut = new Cut();
+        final var export = registry.export(List.of("ending"), cut).get("ending");
+        assertThat(export).isNotDone();
+
+        replica.close();
+
+        assertThat(export).isCompletedExceptionally();
+        assertThat(cut.whenFixed()).isCompleted();
+    }
 }
