@@ -119,11 +119,14 @@ record Evidence(
         return choice.isEmpty() ? Optional.empty() : Optional.of(ends);
     }
 
+    /** An end that is no witness has a poor path to this node too, so it is worse than the witness that accuses it. */
     private NodeSet worseEndsOf(final List<RingChoice.Fault> faults) {
         return NodeSet.copyOf(faults.stream()
-                .filter(fault -> reports.containsKey(fault.other()))
-                .flatMap(fault -> Stream.of(fault.one(), fault.other())
-                        .filter(end -> isWorseEnd.test(end, end.equals(fault.one()) ? fault.other() : fault.one())))
+                .flatMap(fault -> reports.containsKey(fault.other())
+                        ? Stream.of(fault.one(), fault.other())
+                                .filter(end ->
+                                        isWorseEnd.test(end, end.equals(fault.one()) ? fault.other() : fault.one()))
+                        : Stream.of(fault.other()))
                 .toList());
     }
 

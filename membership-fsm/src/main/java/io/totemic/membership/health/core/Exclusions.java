@@ -28,8 +28,8 @@ import java.util.TreeMap;
  * silent             pulses       at once                         when it answers               no
  * stalls             pulses       at once                         after a ban                   yes
  * silent             beacons      when the ring is STALLED        at once                       -
- * late, lossy        beacons      when the ring is STOPPED; with  when it is fit                yes
- *                                 silence, when it is DISTURBED
+ * late, lossy        beacons      when the ring is STOPPED; with  when it is fit; if it was     yes
+ *                                 silence, when it is DISTURBED   lossy, only after a ban
  * a stream is lost,  beacons      when the ring is DISTURBED      when it is fit                no
  *   a disk hangs
  * data is lost, but  beacons      when the ring is DISTURBED      after a ban                   yes
@@ -65,8 +65,8 @@ public final class Exclusions {
 
     private static final long BAN_NS_MIN = 10_000_000_000L;
 
-    /** The causes of a ban that beacons cannot see. A node that was lost too often waits as {@code SILENT}. */
-    private static final Set<Symptom> UNSEEN = Set.of(Symptom.DATA_LOST, Symptom.ENDS_RINGS);
+    /** The causes of a ban that beacons may not see. A node that was lost too often waits as {@code SILENT}. */
+    private static final Set<Symptom> UNSEEN = Set.of(Symptom.DATA_LOST, Symptom.ENDS_RINGS, Symptom.LOSSY);
 
     private final NodeId self;
     private final TreeMap<NodeId, Absence> absences = new TreeMap<>();
@@ -201,10 +201,13 @@ public final class Exclusions {
         };
     }
 
-    /** A member is being excluded. It is banned if its beacons show no fault, since they would let it return. */
+    /**
+     * A member is being excluded. It is banned if its beacons show no fault, since they would let it return. Those of a
+     * lossy member would do so too, by chance.
+     */
     void onExcluded(final SickNode culprit, final boolean isUnseen, final long nowNs, final Effects<HealthEffect> out) {
         dropped = dropped.plus(culprit.node());
-        if (isUnseen && UNSEEN.contains(culprit.symptom())) {
+        if (culprit.symptom() == Symptom.LOSSY || (isUnseen && UNSEEN.contains(culprit.symptom()))) {
             out.add(new HealthEffect.Banned(culprit, ban(culprit, nowNs)));
         }
     }

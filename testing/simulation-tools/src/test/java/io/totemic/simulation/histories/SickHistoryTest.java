@@ -188,6 +188,12 @@ class SickHistoryTest {
         assertThat(violationsOf(HistoryKind.SICK_PAIRS, 867759979571L, 1)).isEmpty();
     }
 
+    /** The first to notice a congested member was excluded in its place, and that member kept returning. */
+    @Test
+    void shouldKeepOutACongestedMemberWhoseBeaconsOftenPass() {
+        assertThat(violationsOf(HistoryKind.SICK_PAIRS, 271046903413L, 1)).isEmpty();
+    }
+
     /** A restarted node banned the member that had banned the sick node, and then stayed outside with the sick one. */
     @Test
     void shouldLetARestartedNodeReturnWhileOneMemberHasBannedAnother() {
