@@ -94,6 +94,10 @@ public final class FunctionCall<T> {
         last = run(Moment.of(state), false);
     }
 
+    Optional<Workspace> lastRun() {
+        return Optional.ofNullable(last).map(Run::workspace);
+    }
+
     /** Whether the function need not run on these entries, because it has seen the same values last. */
     boolean hasDecidedFor(final Moment moment) {
         final Run<T> run = last;

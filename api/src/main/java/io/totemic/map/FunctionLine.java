@@ -141,7 +141,7 @@ public final class FunctionLine {
     private FunctionCall<?> asker;
     private Moment moment;
 
-    /** Whether this is the line of one transaction, which has neither written nor given way yet. */
+    /** Whether this is the line of one transaction, whose keys are not known yet. */
     private boolean isNew;
 
     private FunctionPass pass;
@@ -158,11 +158,12 @@ public final class FunctionLine {
             final FunctionLines lines,
             final Optional<EncodedKey> key,
             final FunctionCall.Kind kind,
+            final boolean isNew,
             final Function<FunctionLine, Port> ports) {
         this.lines = lines;
         this.key = key;
         this.kind = kind;
-        isNew = key.isEmpty();
+        this.isNew = isNew;
         port = ports.apply(this);
     }
 

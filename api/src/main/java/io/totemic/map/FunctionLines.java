@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The lines of one map on one node or client. An update waits in the line of its key. A transaction begins a line of
- * its own, and moves to another one if that is writing a key which it has read. Not thread-safe.
+ * The lines of one map on one node or client. An update waits in the line of its key. A transaction joins a line that
+ * writes a key which it has read. Until it has run once, it has a line of its own. Not thread-safe.
  */
 @InternalApi
 public final class FunctionLines {
@@ -39,13 +39,18 @@ public final class FunctionLines {
 
     /** {@code key} is that of an update. */
     public void add(final FunctionCall<?> function, final Optional<EncodedKey> key) {
-        final FunctionLine waiting = key.map(known -> byName.get(new Name(known.bytes(), function.kind(), true)))
-                .orElse(null);
-        final FunctionLine line = waiting == null ? new FunctionLine(this, key, function.kind(), ports) : waiting;
-        if (waiting == null) {
-            register(line, key.map(EncodedKey::bytes).stream().toList());
-        }
-        enter(function, line);
+        final Optional<Workspace> rehearsal = function.lastRun().filter(Workspace::hasChanges);
+        final Optional<FunctionLine> waiting = key.isPresent()
+                ? key.map(known -> byName.get(new Name(known.bytes(), function.kind(), true)))
+                : rehearsal.flatMap(run -> writerOf(run.readKeys(), function.kind()));
+        enter(function, waiting.orElseGet(() -> {
+            final Collection<Bytes> keys = key.<Collection<Bytes>>map(known -> List.of(known.bytes()))
+                    .or(() -> rehearsal.map(Workspace::changedKeys))
+                    .orElse(List.of());
+            final FunctionLine line = new FunctionLine(this, key, function.kind(), keys.isEmpty(), ports);
+            register(line, keys);
+            return line;
+        }));
     }
 
     void enter(final FunctionCall<?> function, final FunctionLine line) {

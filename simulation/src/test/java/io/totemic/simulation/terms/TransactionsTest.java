@@ -109,6 +109,34 @@ final class TransactionsTest {
                 .isGreaterThan(4 * 3);
     }
 
+    /** Each command takes a place, so the places count the writes and the claims of all nodes. */
+    @Test
+    void shouldShareWritesWhileNodesTakeTurns() {
+        Party.THREE_NODES.check(cluster -> {
+            isOver = false;
+            final AtomicLong made = new AtomicLong();
+            cluster.keepOn(1, 2, 3).start().awaitOneRing();
+            final SharedMap<String, Long> balances = balancesOf(cluster.coordinator(1));
+            final long first = cluster.await(balances.put("a", 0L), MINUTE).index();
+            for (int thread = 0; thread < 24; thread++) {
+                cluster.startThread(
+                        1 + thread % 3,
+                        "payer " + thread,
+                        totemic -> repeat(
+                                totemic,
+                                made::incrementAndGet,
+                                (map, tx) -> add(map, tx, "a", 1) + add(map, tx, "b", -1)));
+            }
+            cluster.runUntil(() -> made.get() >= 500, MINUTE);
+            isOver = true;
+            cluster.runFor(SECOND);
+
+            assertThat(balances.asMap()).containsEntry("a", made.get());
+            assertThat(cluster.await(balances.put("a", 0L), MINUTE).index() - first)
+                    .isLessThan(made.get() / 2);
+        });
+    }
+
     @Test
     void shouldGiveATurnAtARange() {
         assertThat(besideBusyNodes((map, tx) -> {
