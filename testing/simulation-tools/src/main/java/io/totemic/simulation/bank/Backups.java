@@ -42,6 +42,7 @@ final class Backups {
         private final Duration lateUntil = cluster.now().plusMillis(random.nextInt(LATE_MAX_MS));
         private final List<CompletableFuture<ReplicaCommand.Exported>> exports = new ArrayList<>();
         private final ReplicaRegistry registry;
+        private final ReplicaRegistry.Registration ofSilent;
         private final String late;
         private final long began;
 
@@ -51,13 +52,13 @@ final class Backups {
             final List<String> early = new ArrayList<>(groups);
             late = early.set(random.nextInt(STATES), SILENT);
             // A replica that never answers keeps the cut open until the late one is asked.
-            try (var _ = registry.register(SILENT, silent)) {
-                registry.export(early, cut).forEach((group, export) -> {
-                    if (!group.equals(SILENT)) {
-                        exports.add(export);
-                    }
-                });
-            }
+            ofSilent = registry.register(SILENT, silent);
+            ofSilent.status(true, "");
+            registry.export(early, cut).forEach((group, export) -> {
+                if (!group.equals(SILENT)) {
+                    exports.add(export);
+                }
+            });
         }
 
         /** Returns whether it is over. */
@@ -71,6 +72,7 @@ final class Backups {
             if (exports.size() < STATES || !exports.stream().allMatch(CompletableFuture::isDone)) {
                 return false;
             }
+            ofSilent.close();
             final List<StateCommands.Saved> states = exports.stream()
                     .filter(export -> !export.isCompletedExceptionally())
                     .map(export -> save(export.join()))
