@@ -117,6 +117,6 @@ final class CallBody {
 
     private HttpResponse noRoom() {
         budget.onRefused("the call of a client");
-        return JsonAnswers.error(StatusCodes.TOO_MANY_REQUESTS, "the budget for clients has no room for this call");
+        return JsonAnswers.error(StatusCodes.TOO_MANY_REQUESTS, ClientBudget.refusalOf("this call"));
     }
 }

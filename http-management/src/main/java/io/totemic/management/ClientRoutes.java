@@ -4,6 +4,7 @@
  */
 package io.totemic.management;
 
+import io.totemic.async.Reply;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -359,7 +360,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         return answer instanceof Answer.Written written
                 ? new Answer.Written(written.version(), false, null)
                 : Refusal.NODE_BUSY.because(
-                        "the budget for clients has no room for the answer (totemic.clients.budget)");
+                        ClientBudget.refusalOf("the answer"));
     }
 
     private static StatusCode statusOf(final Answer answer) {

@@ -219,7 +219,7 @@ final class RequestBudget extends AllDirectives {
 
     private HttpResponse refusal(final String what) {
         budget.onRefused(what);
-        return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, "the budget for clients has no room for " + what)
+        return JsonAnswers.error(StatusCodes.SERVICE_UNAVAILABLE, ClientBudget.refusalOf(what))
                 .addHeader(RawHeader.create("Retry-After", "1"));
     }
 }

@@ -16,6 +16,7 @@ public final class Account implements AutoCloseable {
     private volatile boolean isDurable;
     private final int windowBytes;
     private final Runnable onTailTooLong;
+    private final Shares.Share tail;
     private final Alarm alarm = new Alarm();
     private final AtomicBoolean isTailRequested = new AtomicBoolean();
     private volatile Footprint footprint = Footprint.NONE;
@@ -33,6 +34,7 @@ public final class Account implements AutoCloseable {
         this.group = group;
         this.windowBytes = windowBytes;
         this.onTailTooLong = onTailTooLong;
+        tail = budget.tails().open(this::askToTrimTail);
     }
 
     String group() {
@@ -43,8 +45,11 @@ public final class Account implements AutoCloseable {
         return footprint;
     }
 
-    boolean isServing() {
-        return isServing;
+    /** Returns the size before. */
+    Footprint replace(final Footprint now) {
+        final Footprint before = footprint;
+        footprint = now;
+        return before;
     }
 
     boolean isDurable() {
@@ -81,12 +86,12 @@ public final class Account implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        final Footprint before = footprint;
-        footprint = now;
         final int moreServing = Boolean.compare(isNowServing, isServing);
-        if (now.heapBytes() != before.heapBytes() || moreServing != 0) {
+        if (now.heapBytes() != footprint.heapBytes() || moreServing != 0) {
             isServing = isNowServing;
-            budget.onChanged(group, before, now, moreServing);
+            budget.onChanged(this, now, moreServing);
+        } else {
+            footprint = now;
         }
         if (!now.whenFull().dropsOldest() && alarm.isDue(now.bytes(), now.limitBytes())) {
             alarm.onFill(use(0).warning(), use(0).describe()).run();
@@ -101,7 +106,11 @@ public final class Account implements AutoCloseable {
 
     /** The log tail has this length. Returns the length that it may have. */
     public long allowTail(final long tailBytes) {
-        return isClosed ? 0 : budget.allowTail(this, tailBytes);
+        if (isClosed) {
+            return 0;
+        }
+        tail.set(tailBytes);
+        return tail.mostBytes();
     }
 
     /** The state is destroyed. */
@@ -118,6 +127,7 @@ public final class Account implements AutoCloseable {
     private void close(final long storedBytes) {
         if (!isClosed) {
             isClosed = true;
+            tail.set(0);
             budget.onClosed(this, isServing, storedBytes);
         }
     }

@@ -7,7 +7,9 @@ package io.totemic.memory;
 import io.totemic.annotation.InternalApi;
 import io.totemic.budget.Fill;
 import io.totemic.log.NodeLoggers;
-import java.util.EnumMap;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -15,9 +17,9 @@ import org.slf4j.Logger;
 /**
  * The memory that all clients of a node, C programs and HTTP, may make it hold together.
  *
- * <p>Clients can take seven eighths of it. Another sixteenth is for small requests, so that a modest client works
- * beside greedy ones. The rest is room for events, which arrive whether there is room or not; whoever holds them slows
- * their senders down. Safe from any thread.
+ * <p>It is a {@link Pool}, whose users are the kinds of {@link Use}. The small requests of each kind are a user of their
+ * own, so that a modest client works beside greedy ones. Events arrive whether there is room or not; whoever holds them
+ * slows their senders down. Safe from any thread.
  */
 @InternalApi
 public final class ClientBudget {
@@ -28,27 +30,26 @@ public final class ClientBudget {
     private static final Logger LOG = NodeLoggers.get("totemic.IPC");
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** What memory is used for. What a client can keep for ever has only a share, so that the rest keeps moving. */
+    /** What memory is used for. What a client can keep for ever has a low weight, so that the rest keeps moving. */
     public enum Use {
-        /** Connections of C programs. */
-        CONNECTIONS(2),
-        /** Messages that the ring has not delivered yet. */
-        MESSAGES(1),
-        /** Events that programs have not read yet. */
-        EVENTS(1),
-        /** Keys of the configuration map. A list of all of them takes several times as much. */
-        KEYS(32),
-        /** Trackers, iterators and buffers of C programs, and answers to tools. */
-        HANDLES(8),
-        /** Connections, requests, responses, downloads and listeners of HTTP. */
-        HTTP(2);
+        CONNECTIONS(Weight.CONNECTIONS),
+        MESSAGES(Weight.MESSAGES),
+        /** Events that programs have not read yet. They are only counted, and never refused. */
+        EVENTS(Weight.MESSAGES),
+        KEYS(Weight.KEYS),
+        HANDLES(Weight.HANDLES),
+        HTTP(Weight.HTTP),
+        HTTP_CONNECTIONS(Weight.HTTP_CONNECTIONS);
 
-        private final int divisor;
+        private final Weight weight;
 
-        Use(final int divisor) {
-            this.divisor = divisor;
+        Use(final Weight weight) {
+            this.weight = weight;
         }
     }
+
+    /** One user of the pool. */
+    private record User(Use use, boolean isSmall) {}
 
     /** The figures of one moment. {@code refusals} counts requests that were refused or made to wait. */
     public record Usage(long usedBytes, long limitBytes, long refusals) {
@@ -67,7 +68,7 @@ public final class ClientBudget {
     }
 
     private final long limitBytes;
-    private final Map<Use, Long> bytesByUse = new EnumMap<>(Use.class);
+    private final Map<User, Long> bytesByUser = new HashMap<>();
     private volatile long usedBytes;
     private volatile long eventBytes;
     private long refusals;
@@ -108,7 +109,7 @@ public final class ClientBudget {
 
     /** The most that can ever be taken for this use. */
     public long mostBytes(final Use use) {
-        return Math.min(limitBytes / use.divisor, limitBytes - limitBytes / 8);
+        return new Pool(limitBytes).shareOf(use.weight, 0);
     }
 
     /** Whether clients must keep up with their events, because there is little room for more. */
@@ -141,28 +142,32 @@ public final class ClientBudget {
         }
     }
 
-    private boolean hasRoom(final Use use, final long bytes, final boolean isSmall) {
-        final long most = mostBytes(use);
-        final long ofUse = bytesByUse.getOrDefault(use, 0L) + bytes;
-        // Each message becomes an event, and those who have sent the waiting ones may send as many again.
-        final long headroom = use == Use.MESSAGES ? eventBytes : 0;
-        return isSmall
-                ? ofUse <= most + most / 8 && usedBytes - eventBytes + bytes <= limitBytes - limitBytes / 16
-                : ofUse <= most && usedBytes + headroom + bytes <= limitBytes - limitBytes / 8;
+    /** What a client is told that was refused, for example with "a listener". */
+    public static String refusalOf(final String what) {
+        return "the budget for clients has no room for " + what
+                + ": try again, or give the node more heap or raise totemic.clients.budget";
     }
 
-    private synchronized boolean tryAdd(final Use use, final long bytes, final boolean isSmall) {
-        if (!hasRoom(use, bytes, isSmall)) {
-            return false;
+    private synchronized boolean tryAdd(final User user, final long bytes) {
+        // Events do not stop small requests. They count twice for large messages: each becomes an event, and those who
+        // have sent the waiting ones may send as many again.
+        final int timesEvents = user.isSmall ? 0 : user.use == Use.MESSAGES ? 2 : 1;
+        final boolean hasRoom = new Pool(limitBytes)
+                .admits(
+                        user.isSmall ? Weight.SMALL_REQUESTS : user.use.weight,
+                        usedBytes + (timesEvents - 1) * eventBytes,
+                        bytesByUser.getOrDefault(user, 0L),
+                        bytes);
+        if (hasRoom) {
+            add(user, bytes);
         }
-        add(use, bytes);
-        return true;
+        return hasRoom;
     }
 
-    private synchronized void add(final Use use, final long bytes) {
-        bytesByUse.merge(use, bytes, Long::sum);
+    private synchronized void add(final User user, final long bytes) {
+        bytesByUser.merge(user, bytes, Long::sum);
         usedBytes += bytes;
-        eventBytes = bytesByUse.getOrDefault(Use.EVENTS, 0L);
+        eventBytes += user.use == Use.EVENTS ? bytes : 0;
         if (bytes > 0
                 && Fill.isNearlyFull(usedBytes, limitBytes)
                 && System.nanoTime() - warnedAtNs >= WARNING_INTERVAL_NS) {
@@ -177,6 +182,10 @@ public final class ClientBudget {
         private final Use use;
         private final long prepaidBytes;
         private long heldBytes;
+
+        /** The part of the cost that counts as small requests. It is the first to be returned. */
+        private long smallBytes;
+
         private boolean isClosed;
 
         private Account(final Use use, final long prepaidBytes) {
@@ -189,12 +198,13 @@ public final class ClientBudget {
             return tryTake(bytes, false);
         }
 
-        /** The same; a request that {@code isSmall} may use the room that is kept for such requests. */
+        /** The same; a request that {@code isSmall} does not compete with the large ones of its kind. */
         public synchronized boolean tryTake(final long bytes, final boolean isSmall) {
             final long cost = costOf(bytes);
-            if (isClosed || (cost > 0 && !tryAdd(use, cost, isSmall))) {
+            if (isClosed || (cost > 0 && !tryAdd(new User(use, isSmall), cost))) {
                 return false;
             }
+            smallBytes += isSmall ? cost : 0;
             heldBytes += bytes;
             return true;
         }
@@ -204,8 +214,13 @@ public final class ClientBudget {
             if (!isClosed) {
                 final long cost = costOf(bytes);
                 heldBytes += bytes;
-                if (cost != 0) {
-                    add(use, cost);
+                final long ofSmall = Math.clamp(cost, -smallBytes, 0);
+                if (ofSmall != 0) {
+                    smallBytes += ofSmall;
+                    add(new User(use, true), ofSmall);
+                }
+                if (cost != ofSmall) {
+                    add(new User(use, false), cost - ofSmall);
                 }
             }
         }

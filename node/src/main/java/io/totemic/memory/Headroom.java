@@ -5,6 +5,7 @@
 package io.totemic.memory;
 
 import io.totemic.annotation.InternalApi;
+import io.totemic.memory.core.Weight;
 
 /**
  * The memory that the replicas of a node need beside their states, to load, store and send them. Safe from any thread.
@@ -14,14 +15,16 @@ import io.totemic.annotation.InternalApi;
 @InternalApi
 public final class Headroom {
 
-    public final Backlogs backlogs;
+    /** For the commands that wait for a disk or for a snapshot. */
+    public final Shares backlogs;
+
     public final StateCopies copies;
     public final HeavyWork work;
 
     /** For a node with this much heap. */
     public Headroom(final long heapBytes) {
         final HeapShares shares = HeapShares.of(heapBytes);
-        backlogs = new Backlogs(shares.backlogs());
+        backlogs = new Shares(Weight.BACKLOG, shares.backlogs());
         copies = new StateCopies(shares.copies());
         work = new HeavyWork(shares.heavyWork());
     }

@@ -44,7 +44,7 @@ public record HeapShares(long heap, long state, long clients) {
         return copies() / 4;
     }
 
-    /** For commands that wait for a disk or a snapshot, see {@link Backlogs}. */
+    /** For commands that wait for a disk or a snapshot. */
     long backlogs() {
         return heap / 16;
     }

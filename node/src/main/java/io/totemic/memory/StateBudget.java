@@ -15,8 +15,8 @@ import io.totemic.memory.core.Announcement;
 import io.totemic.memory.core.Credits;
 import io.totemic.memory.core.Ledger;
 import io.totemic.memory.core.Padding;
-import io.totemic.memory.core.Shares;
-import io.totemic.memory.core.TailShares;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.protocol.Shown;
@@ -88,7 +88,8 @@ public final class StateBudget {
     private final Ledger ledger = new Ledger(UNLIMITED);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
-    private final TailShares<Account> tails = new TailShares<>();
+    private final Map<String, Long> smallBytesByGroup = new HashMap<>();
+    private final Shares tails = new Shares(Weight.LOG_TAIL, 0);
     private final Credits<SendCredit> credits = new Credits<>();
     private final CallPool calls =
             new CallPool(() -> HeapShares.calls(this.limitBytes), padding -> padding.bytes(regionBytes()));
@@ -105,6 +106,7 @@ public final class StateBudget {
     private boolean isReviewDue;
     private long emptyBytes;
     private long lockBytes;
+    private long smallBytes;
     private long requestBytes;
     private long refusals;
 
@@ -194,15 +196,14 @@ public final class StateBudget {
 
     /** The use of the budget now. */
     public synchronized BudgetUse use() {
-        final List<String> largest = ledger.largest(NAMED_STATES).stream()
-                .filter(group -> ledger.bytesOfState(group) > Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100))
+        final List<String> largest = ledger.largest(NAMED_STATES, Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100)).stream()
                 .map(group -> Shown.text(titles.apply(group)) + " (" + Fill.of(ledger.bytesOfState(group)) + ")")
                 .collect(Collectors.toCollection(ArrayList::new));
         if (emptyBytes > ledger.limitBytes() / 4) {
             largest.add(accounts.size() + " open states, without their content (" + Fill.of(emptyBytes) + ")");
         }
         return new BudgetUse(
-                ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.bytes(), refusals, largest);
+                ledger.usedBytes(), ledger.limitBytes(), ledger.smallestNode(), tails.totalBytes(), refusals, largest);
     }
 
     /** The use of each state on this node, sorted by group. */
@@ -220,23 +221,30 @@ public final class StateBudget {
     /** The memory that this state may need while the others stay as they are. Small states have a reserve. */
     public synchronized long roomFor(final String group) {
         final long room = ledger.roomFor(group) - REPLICA_BYTES;
-        final long smallBytes = Shares.small(limitBytes);
-        if (room >= smallBytes) {
-            return room;
-        }
-        final long otherSmallBytes = accounts.stream()
-                .filter(account -> !account.group().equals(group))
-                .map(Account::footprint)
-                .filter(size ->
-                        size.heapBytes() <= smallBytes && !size.whenFull().hasReserve())
-                .mapToLong(Footprint::heapBytes)
-                .sum();
-        return Math.max(room, Shares.ofSmallState(limitBytes, otherSmallBytes));
+        final long ownSmallBytes = smallBytesByGroup.getOrDefault(group, 0L);
+        return Math.max(room, reserve().shareOf(Weight.SMALL_STATE, smallBytes - ownSmallBytes));
     }
 
-    /** Whether lock tables may grow. They always get a sixteenth, so that full maps do not stop elections. */
+    /** What small states have beyond a budget that is used up. Locks have as much again. */
+    private Pool reserve() {
+        return new Pool(limitBytes / 16);
+    }
+
+    /** A state of up to this size can use the reserve. */
+    private long smallMaxBytes() {
+        return reserve().shareOf(Weight.SMALL_STATE, 0);
+    }
+
+    private void countSmall(final String group, final Footprint size, final int sign) {
+        if (size.heapBytes() > 0 && size.heapBytes() <= smallMaxBytes() && !size.whenFull().hasReserve()) {
+            smallBytes += sign * size.heapBytes();
+            smallBytesByGroup.merge(group, sign * size.heapBytes(), (had, more) -> had + more == 0 ? null : had + more);
+        }
+    }
+
+    /** Whether lock tables may grow. They always get their reserve, so that full maps do not stop elections. */
     public synchronized boolean hasRoomForLocks(final long bytes) {
-        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= Shares.reserve(limitBytes);
+        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= reserve().size();
     }
 
     /** The same, if each node has as many requests for locks under way as this one. */
@@ -339,6 +347,9 @@ public final class StateBudget {
     /** Why this node has no room for a state of other members beside those that it holds; empty if it has. */
     public synchronized Optional<String> refusalToHold(final String group, final Set<String> held) {
         final long bytes = ledger.bytesOfState(group);
+        if (ledger.usedBytes() <= ledger.ownBudget()) {
+            return Optional.empty();
+        }
         final long heldBytes = held.stream().mapToLong(ledger::bytesOfState).sum();
         // A full cluster is somewhat above its budget, and its keepers must still be able to restart.
         return bytes <= REPLICA_BYTES || bytes + heldBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
@@ -402,7 +413,8 @@ public final class StateBudget {
     synchronized Optional<String> refusalToGrow(final Account account) {
         final long bytes = ledger.bytesOfState(account.group());
         if (heapBytes == 0
-                || bytes <= REPLICA_BYTES + account.footprint().heapBytes() + Shares.small(ledger.ownBudget())) {
+                || ledger.usedBytes() <= ledger.ownBudget()
+                || bytes <= REPLICA_BYTES + account.footprint().heapBytes() + smallMaxBytes()) {
             return Optional.empty();
         }
         final long allBytes = accounts.stream()
@@ -417,8 +429,13 @@ public final class StateBudget {
                         + Fill.of(heapBytes) + ": restart it with at least -Xmx" + (4 * allBytes / MEBIBYTE + 1) + "m");
     }
 
-    void onChanged(final String group, final Footprint before, final Footprint now, final int moreServing) {
+    void onChanged(final Account account, final Footprint now, final int moreServing) {
+        final String group = account.group();
         change(changed -> {
+            // Under the lock, because the sums must always fit the sizes of the accounts.
+            final Footprint before = account.replace(now);
+            countSmall(group, before, -1);
+            countSmall(group, now, 1);
             lockBytes += lockBytesOf(now) - lockBytesOf(before);
             unreviewedBytes += Math.abs(now.heapBytes() - before.heapBytes());
             isReviewDue |= moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS;
@@ -435,15 +452,8 @@ public final class StateBudget {
         Optional.ofNullable(refusalsByGroup.get(group)).ifPresent(refused -> refused.alarm = new Alarm());
     }
 
-    long allowTail(final Account account, final long tailBytes) {
-        final long allowed;
-        final List<Account> tooLong;
-        synchronized (this) {
-            allowed = tails.allow(account, tailBytes, tailPoolBytes());
-            tooLong = tails.takeTooLong(tailPoolBytes());
-        }
-        tooLong.forEach(Account::askToTrimTail);
-        return allowed;
+    Shares tails() {
+        return tails;
     }
 
     /** Log tails only save time, so they get no more than what the states leave. */
@@ -456,7 +466,7 @@ public final class StateBudget {
             accounts.remove(account);
             emptyBytes -= emptyBytesOf(account.group());
             isReviewDue |= account.footprint().heapBytes() > limitBytes / REVIEW_STEPS;
-            tails.remove(account);
+            countSmall(account.group(), account.footprint(), -1);
             refusalsByGroup.remove(account.group());
             lockBytes -= lockBytesOf(account.footprint());
             changed.onReplica(
@@ -509,12 +519,12 @@ public final class StateBudget {
     private void change(final Consumer<Ledger> change) {
         final Runnable log;
         final boolean isAnnouncementDue;
-        final List<Account> tooLong;
         synchronized (this) {
             change.accept(ledger);
-            isReviewDue |= limitBytes != ledger.limitBytes() || unreviewedBytes > limitBytes / REVIEW_STEPS;
-            limitBytes = ledger.limitBytes();
-            if (isReviewDue) {
+            if (limitBytes != ledger.limitBytes()) {
+                onLimitChanged();
+            }
+            if (isReviewDue || unreviewedBytes > limitBytes / REVIEW_STEPS) {
                 review();
             }
             // A node that lags behind has not counted about as much again as is under way. So all nodes together send
@@ -525,20 +535,27 @@ public final class StateBudget {
                     ? alarm.onFill(use().warning(), use().describe())
                     : Alarm.SILENCE;
             isAnnouncementDue = ledger.isAnnouncementDue();
-            tooLong = tails.takeTooLong(tailPoolBytes());
+            tails.resize(tailPoolBytes());
         }
-        tooLong.forEach(Account::askToTrimTail);
         if (isAnnouncementDue) {
             onNews.run();
         }
         log.run();
     }
 
+    private void onLimitChanged() {
+        isReviewDue = true;
+        limitBytes = ledger.limitBytes();
+        smallBytes = 0;
+        smallBytesByGroup.clear();
+        accounts.forEach(account -> countSmall(account.group(), account.footprint(), 1));
+    }
+
     private void review() {
         isReviewDue = false;
         unreviewedBytes = 0;
         if (storedSizesRead.isDone()) {
-            storedSizes.note(largeDurableStates(), Shares.small(limitBytes));
+            storedSizes.note(largeDurableStates(), smallMaxBytes());
         }
     }
 

@@ -32,8 +32,8 @@ final class HeadroomTest {
     void shouldLeaveRoomBesideBacklogsThatAreStuck() {
         final long[] lengths = new long[4];
         for (int i = 0; i < lengths.length; i++) {
-            final Backlogs.Backlog backlog = headroom.backlogs.open();
-            while (!backlog.isTooLong()) {
+            final Shares.Share backlog = headroom.backlogs.open();
+            while (!backlog.isTooLarge()) {
                 lengths[i] += 1024;
                 backlog.set(lengths[i]);
             }

@@ -6,6 +6,8 @@ package io.totemic.management.server;
 
 import io.totemic.annotation.InternalApi;
 import io.totemic.memory.ClientBudget;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The connections of a server. They may take five eighths of the memory for HTTP, so that the rest is always there for
- * calls. When a connection needs room, those that matter least are closed. Safe from any thread.
+ * The connections of a server. When one needs room, those that matter least are closed. The room is also a {@link Pool}
+ * for the connections that have a call under way, and so cannot be closed. Safe from any thread.
  */
 @InternalApi
 public final class Occupancy {
@@ -41,18 +43,18 @@ public final class Occupancy {
         LASTING
     }
 
-    /** What a call is for. It is refused once connections with calls take so many eighths of the room. */
+    /** What a call is for. */
     public enum Purpose {
         /** To wait for a lock or for jobs. */
-        WAITING(5),
-        WORK(6),
-        /** To keep a session alive. The last eighth is for probes, and for connections that are being made. */
-        SESSION(7);
+        WAITING(Weight.WAITING_CALL),
+        WORK(Weight.CALL),
+        /** To keep a session alive. */
+        SESSION(Weight.HEARTBEAT);
 
-        private final int eighths;
+        private final Weight weight;
 
-        Purpose(final int eighths) {
-            this.eighths = eighths;
+        Purpose(final Weight weight) {
+            this.weight = weight;
         }
     }
 
@@ -89,7 +91,7 @@ public final class Occupancy {
         this.budget = budget;
         this.connectionsMax = connectionsMax;
         this.clock = clock;
-        limitBytes = budget.mostBytes(ClientBudget.Use.HTTP) / 8 * 5;
+        limitBytes = budget.mostBytes(ClientBudget.Use.HTTP_CONNECTIONS);
         for (final Standing standing : Standing.values()) {
             ranks.put(standing, new Rank());
         }
@@ -97,7 +99,7 @@ public final class Occupancy {
 
     /** Room for a new connection, which {@code cutOff} closes without blocking; empty if there is none. */
     synchronized Optional<ConnectionRoom> admit(final boolean isSecure, final Runnable cutOff) {
-        final ConnectionRoom room = new ConnectionRoom(this, budget.open(ClientBudget.Use.HTTP), cutOff);
+        final ConnectionRoom room = new ConnectionRoom(this, budget.open(ClientBudget.Use.HTTP_CONNECTIONS), cutOff);
         connections++;
         move(room, Standing.STRANGER);
         if (room.tryToHold(ConnectionRoom.Part.CONNECTION, isSecure ? SECURE_BYTES : PLAIN_BYTES)) {
@@ -112,14 +114,14 @@ public final class Occupancy {
      * about one more for its other calls.
      */
     public synchronized boolean isCrowded() {
-        return isServingOver(4);
+        return isServingOver(Weight.NEW_CLIENT);
     }
 
-    private boolean isServingOver(final int eighths) {
+    private boolean isServingOver(final Weight weight) {
         final Rank serving = ranks.get(Standing.SERVING);
         final Rank lasting = ranks.get(Standing.LASTING);
-        return 8 * serving.bytes >= eighths * (limitBytes - lasting.bytes)
-                || 8L * serving.rooms.size() >= (long) eighths * (connectionsMax - lasting.rooms.size());
+        return serving.bytes >= new Pool(limitBytes).shareOf(weight, lasting.bytes)
+                || serving.rooms.size() >= new Pool(connectionsMax).shareOf(weight, lasting.rooms.size());
     }
 
     synchronized boolean tryToTake(final ConnectionRoom room, final long bytes) {
@@ -165,7 +167,7 @@ public final class Occupancy {
     }
 
     synchronized boolean tryToServe(final ConnectionRoom room, final Purpose purpose) {
-        if (room.standing == null || isServingOver(purpose.eighths)) {
+        if (room.standing == null || isServingOver(purpose.weight)) {
             budget.onRefused("the call of a client");
             return false;
         }

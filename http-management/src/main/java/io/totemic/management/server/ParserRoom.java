@@ -28,7 +28,7 @@ public final class ParserRoom implements AutoCloseable {
         private static final long serialVersionUID = 1L;
 
         NoRoomException() {
-            super("the budget for clients has no room for a chunk of the body", null, false, false);
+            super(ClientBudget.refusalOf("a chunk of the body"), null, false, false);
         }
     }
 

@@ -22,7 +22,7 @@ final class BudgetForKeys implements KeyRoom {
     public boolean tryTake(final long bytes, final boolean isSetting) {
         // Keys have a small share, which messages that pass must not take away.
         final boolean fitsShare = account.heldBytes() + bytes <= budget.mostBytes(ClientBudget.Use.KEYS);
-        final boolean isTaken = account.tryTake(bytes, fitsShare || isSetting);
+        final boolean isTaken = (fitsShare || isSetting) && account.tryTake(bytes, true);
         if (!isTaken) {
             budget.onRefused("a key of the configuration map");
         }

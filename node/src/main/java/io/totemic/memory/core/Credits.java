@@ -15,8 +15,8 @@ import java.util.Set;
 /**
  * Bounds the bytes that the states of one node have sent, and have had no answer to. No ledger counts these bytes yet.
  *
- * <p>A sender takes at most half of what the others leave, so one that hangs does not stop them. A sender that has
- * nothing under way may always send a small command. For a large one it waits in line until the window is not used up.
+ * <p>The window is a {@link Pool}, so a sender that hangs does not stop the others. A sender that has nothing under way
+ * may always send a small command. For a large one it waits in line until the window is not used up.
  *
  * @param <T> a sender
  */
@@ -39,7 +39,7 @@ public final class Credits<T> {
         final long own = underWay.getOrDefault(sender, 0L);
         final boolean isItsTurn = granted.containsKey(sender);
         final boolean isAllowed = own > 0
-                ? line.isEmpty() && !stuck.contains(sender) && own + 2 * wanted <= windowBytes - bytes
+                ? line.isEmpty() && !stuck.contains(sender) && new Pool(windowBytes).admits(Weight.SENDER, bytes, own, wanted)
                 : isItsTurn || wanted <= SMALL_BYTES || (line.isEmpty() && bytes < windowBytes);
         if (isAllowed) {
             withdraw(sender);

@@ -123,9 +123,10 @@ public final class Ledger {
         return row == null ? 0 : row.countedBytes();
     }
 
-    /** The groups of so many states, the largest first. */
-    public List<String> largest(final int count) {
+    /** The groups of so many states that need more than {@code leastBytes}, the largest first. */
+    public List<String> largest(final int count, final long leastBytes) {
         return rows.keySet().stream()
+                .filter(group -> bytesOfState(group) > leastBytes)
                 .sorted(Comparator.comparingLong(this::bytesOfState)
                         .reversed()
                         .thenComparing(Comparator.naturalOrder()))

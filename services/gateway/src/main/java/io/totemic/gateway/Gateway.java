@@ -12,7 +12,8 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.WireJson;
 import io.totemic.map.Reason;
-import io.totemic.memory.SharedLimit;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import io.totemic.spi.StateTypes;
 import java.time.Duration;
 import java.util.HashMap;
@@ -41,8 +42,7 @@ public final class Gateway implements AutoCloseable {
     /** How long {@link #dismissClients} takes on a healthy node, at most. */
     public static final Duration DISMISSED_WITHIN = Duration.ofSeconds(35);
 
-    private static final SharedLimit PENDING_CALLS = new SharedLimit(8_192);
-    private static final SharedLimit PENDING_WITH_URGENT = new SharedLimit(2 * PENDING_CALLS.most());
+    private static final int PENDING_CALLS_MAX = 8_192;
 
     /** Opens the state of a group on a keeper, or says why it does not. */
     public interface Keeping {
@@ -126,8 +126,8 @@ public final class Gateway implements AutoCloseable {
             final String tenant,
             final List<CompletableFuture<Answer>> answers,
             final boolean isUrgent) {
-        final SharedLimit limit = isUrgent ? PENDING_WITH_URGENT : PENDING_CALLS;
-        if (hasStopped || !limit.admits(pendingCalls, () -> pendingByTenant.getOrDefault(tenant, 0), 1)) {
+        final Pool pool = Pool.giving(Weight.TENANT, isUrgent ? 2 * PENDING_CALLS_MAX : PENDING_CALLS_MAX);
+        if (hasStopped || !pool.admits(Weight.TENANT, pendingCalls, pendingByTenant.getOrDefault(tenant, 0), 1)) {
             return false;
         }
         pending.put(batch, answers);

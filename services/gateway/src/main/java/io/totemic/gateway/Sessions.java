@@ -10,7 +10,8 @@ import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Refusal;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.StateName;
-import io.totemic.memory.SharedLimit;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import io.totemic.protocol.ClusterId;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.ClientRequests;
@@ -29,15 +30,14 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The sessions that one node has at the moment: opens, finds and ends them. Part of the actor. */
 final class Sessions {
 
-    private static final SharedLimit SESSIONS = new SharedLimit(2_048);
-    private static final SharedLimit LOCKS = new SharedLimit(16_384);
+    private static final int SESSIONS_MAX = 2_048;
+    private static final int LOCKS_MAX = 16_384;
 
     /** What sessions share with the rest of the actor. {@code onNews} receives the name of a session on any thread. */
     record Parts(
@@ -80,30 +80,30 @@ final class Sessions {
 
     /** Why the clients of this node cannot request so many more locks; empty if they can. */
     Optional<Answer> refusalOfLocks(final Rights rights, final int more) {
-        return LOCKS.admits(
+        return Pool.giving(Weight.TENANT, LOCKS_MAX).admits(Weight.TENANT,
                         byId.values().stream().mapToLong(ClientSession::locks).sum(),
-                        () -> sessionsOf(rights).mapToLong(ClientSession::locks).sum(),
+                        sessionsOf(rights).mapToLong(ClientSession::locks).sum(),
                         more)
                 ? Optional.empty()
                 : Optional.of(Refusal.TOO_MANY_LOCKS.because(
-                        "the clients of one node can hold or request at most " + LOCKS.most() + " locks"));
+                        "the clients of one node can hold or request at most " + LOCKS_MAX + " locks: release some, or add a node"));
     }
 
     Optional<Answer> refusalOfSession(final Rights rights) {
-        final LongSupplier own = () -> sessionsOf(rights).count();
+        final long own = sessionsOf(rights).count();
         if (!door.isCrowded.getAsBoolean()) {
             uncrowdedSessions = byId.size();
-        } else if (!new SharedLimit(Math.min(uncrowdedSessions, byId.size())).admits(byId.size(), own, 1)) {
+        } else if (!Pool.giving(Weight.TENANT, Math.min(uncrowdedSessions, byId.size())).admits(Weight.TENANT, byId.size(), own, 1)) {
             return Optional.of(Refusal.TOO_MANY_SESSIONS.because("the node has " + byId.size()
                     + " clients, and no room for the connections of another: give it more heap, or add a node"));
         }
         final int ending = parts.types.values().stream()
                 .mapToInt(ClientRequests::endingSessions)
                 .sum();
-        return SESSIONS.admits((long) byId.size() + ending, own, 1)
+        return Pool.giving(Weight.TENANT, SESSIONS_MAX).admits(Weight.TENANT, (long) byId.size() + ending, own, 1)
                 ? Optional.empty()
                 : Optional.of(Refusal.TOO_MANY_SESSIONS.because(
-                        "the node has " + SESSIONS.most() + " sessions: use one client in each process"));
+                        "the node has " + SESSIONS_MAX + " sessions: use one client in each process"));
     }
 
     private Stream<ClientSession> sessionsOf(final Rights rights) {

@@ -6,7 +6,8 @@ package io.totemic.gateway;
 
 import io.totemic.clientprotocol.StateName;
 import io.totemic.map.data.Bytes;
-import io.totemic.memory.SharedLimit;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import io.totemic.replicated.Place;
 import io.totemic.spi.Followed;
 import java.util.HashMap;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * actor.
  */
 final class Watches {
-    private static final SharedLimit BYTES = new SharedLimit(8L * 1024 * 1024);
+    private static final Pool BYTES = Pool.giving(Weight.TENANT, 8L * 1024 * 1024);
     private static final int WATCH_BYTES = 400;
 
     record Watch(ClientSession session, long id, StateName state, Bytes key, boolean isPrefix) {}
@@ -66,7 +67,7 @@ final class Watches {
     /** Returns false if there is no room. */
     boolean add(final Watch watch) {
         if (!BYTES.admits(
-                bytes, () -> bytesByTenant.getOrDefault(watch.session.ofTypes.tenant(), 0L), watch.key.length())) {
+                Weight.TENANT, bytes, bytesByTenant.getOrDefault(watch.session.ofTypes.tenant(), 0L), watch.key.length())) {
             return false;
         }
         count(watch, 1);

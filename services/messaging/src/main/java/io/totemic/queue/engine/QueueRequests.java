@@ -14,7 +14,8 @@ import io.totemic.clientprotocol.Refusal;
 import io.totemic.clientprotocol.SessionCall;
 import io.totemic.clientprotocol.StateName;
 import io.totemic.map.Reason;
-import io.totemic.memory.SharedLimit;
+import io.totemic.memory.core.Pool;
+import io.totemic.memory.core.Weight;
 import io.totemic.queue.core.QueueCommand;
 import io.totemic.spi.ClientRequests;
 import io.totemic.spi.GuestCall;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
 /** The calls of clients to queues, and the consumers of their sessions. Part of the actor of a gateway. */
 final class QueueRequests implements ClientRequests {
 
-    private static final SharedLimit SLOTS = new SharedLimit(16_384);
+    private static final int SLOTS_MAX = 16_384;
 
     private final SchedulerClock clock;
     private final Map<Session, Map<Long, SessionConsumer>> consumers = new LinkedHashMap<>();
@@ -139,12 +140,12 @@ final class QueueRequests implements ClientRequests {
         }
         final int more = call.slots() - (known == null ? 0 : known.load());
         if (more > 0
-                && !SLOTS.admits(
+                && !Pool.giving(Weight.TENANT, SLOTS_MAX).admits(Weight.TENANT, 
                         slotsOf(any -> true),
-                        () -> slotsOf(other -> other.tenant().equals(session.tenant())),
+                        slotsOf(other -> other.tenant().equals(session.tenant())),
                         more)) {
             return Refusal.TOO_MANY_CONSUMERS.because(
-                    "the clients of one node can have at most " + SLOTS.most() + " slots");
+                    "the clients of one node can have at most " + SLOTS_MAX + " slots: consume with fewer, or add a node");
         }
         try {
             own.computeIfAbsent(

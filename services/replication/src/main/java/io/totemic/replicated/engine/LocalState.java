@@ -100,7 +100,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
 
     /** Whether so much waits for a snapshot that the replica should be handed no more. */
     boolean isFull() {
-        return waitingBytes > settings.heldBackBytesMax() || (isDecoding && memory.unapplied.isTooLong());
+        return waitingBytes > settings.heldBackBytesMax() || (isDecoding && memory.unapplied.isTooLarge());
     }
 
     /** Counts what this replica keeps in memory, and lets it ask for a newer state if too many commands wait. */
@@ -110,7 +110,7 @@ final class LocalState<S, C, R> implements StateEffect.StateHandler {
         // A further snapshot counts as a backlog, so that it arrives no faster than the one before it is decoded.
         memory.unapplied.set(
                 core.rounds().heldBackHeapBytes() + waitingBytes + (isDecoding ? core.incomingBytes() : 0));
-        if (!isDecoding && memory.unapplied.isTooLong()) {
+        if (!isDecoding && memory.unapplied.isTooLarge()) {
             core.onShortOfMemory(out);
         }
     }

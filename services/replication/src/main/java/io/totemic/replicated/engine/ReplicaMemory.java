@@ -5,10 +5,10 @@
 package io.totemic.replicated.engine;
 
 import io.totemic.PayloadCodec;
-import io.totemic.memory.Backlogs;
 import io.totemic.memory.FrozenState;
 import io.totemic.memory.Headroom;
 import io.totemic.memory.HeavyWork;
+import io.totemic.memory.Shares;
 import io.totemic.memory.StateCopies;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,10 +23,10 @@ final class ReplicaMemory<S> {
     private static final int COMMAND_BYTES = 128;
 
     /** The entries that wait for the disk. */
-    final Backlogs.Backlog unwritten;
+    final Shares.Share unwritten;
 
     /** The commands that wait for a snapshot to arrive, or to be decoded. */
-    final Backlogs.Backlog unapplied;
+    final Shares.Share unapplied;
 
     /** The snapshots that arrive, or are decoded. */
     final StateCopies.Copy incoming;

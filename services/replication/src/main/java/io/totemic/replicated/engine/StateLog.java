@@ -154,7 +154,7 @@ final class StateLog<S> {
         final long leastBytes = Math.max(logBytes, snapshotBytes);
         if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger
                 || waitingBytes > WAITING_BYTES_MAX
-                || memory.unwritten.isTooLong()) {
+                || memory.unwritten.isTooLarge()) {
             startOver();
         }
     }
