@@ -18,5 +18,6 @@
 
   <dependencies>
     <dependency><groupId>io.totemic</groupId><artifactId>totemic-client-protocol</artifactId></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId></dependency>
   </dependencies>
 </project>

@@ -6,6 +6,7 @@ package io.totemic.client;
 
 import io.totemic.NamePrefix;
 import io.totemic.client.credentials.ClientFolder;
+import io.totemic.client.transport.ServerUrl;
 import io.totemic.client.transport.TlsSocket;
 import io.totemic.clientprotocol.Limits;
 import java.io.IOException;

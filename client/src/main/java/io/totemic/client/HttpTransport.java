@@ -4,8 +4,8 @@
  */
 package io.totemic.client;
 
-import io.totemic.client.transport.HttpReply;
 import io.totemic.client.transport.RealTimeTransport;
+import io.totemic.client.transport.ServerUrl;
 import io.totemic.client.transport.TlsSocket;
 import io.totemic.clientprotocol.Call;
 import io.totemic.clientprotocol.Limits;
@@ -17,7 +17,6 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.Iterator;
@@ -67,7 +66,7 @@ final class HttpTransport extends RealTimeTransport {
         private final boolean seeksNode;
 
         private long looksApartNs = LOOKS_APART_MIN_NS;
-        private HttpConnection connection;
+        private PooledConnection connection;
         private boolean isAborted;
 
         private Sending(final List<Call> calls, final boolean isPinned) {
@@ -84,8 +83,8 @@ final class HttpTransport extends RealTimeTransport {
             looksApartNs = Math.min(LOOKS_APART_MAX_NS, looksApartNs + looksApartNs / 4);
         }
 
-        synchronized HttpConnection use(final HttpConnection next) {
-            take().ifPresent(HttpConnection::close);
+        synchronized PooledConnection use(final PooledConnection next) {
+            take().ifPresent(PooledConnection::close);
             if (isAborted) {
                 next.close();
             } else {
@@ -95,13 +94,13 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         /** Returns false, and leaves the connection open, if nobody waits for the batch any more. */
-        synchronized boolean tryToUse(final HttpConnection next) {
+        synchronized boolean tryToUse(final PooledConnection next) {
             connection = isAborted ? null : next;
             return !isAborted;
         }
 
-        synchronized Optional<HttpConnection> take() {
-            final Optional<HttpConnection> taken = Optional.ofNullable(connection);
+        synchronized Optional<PooledConnection> take() {
+            final Optional<PooledConnection> taken = Optional.ofNullable(connection);
             connection = null;
             return taken;
         }
@@ -112,7 +111,7 @@ final class HttpTransport extends RealTimeTransport {
 
         synchronized void abort() {
             isAborted = true;
-            take().ifPresent(HttpConnection::close);
+            take().ifPresent(PooledConnection::close);
         }
     }
 
@@ -125,7 +124,7 @@ final class HttpTransport extends RealTimeTransport {
          * For each address, one connection that a line has left, or that a balancer has passed to another node than the
          * client's. So the search for a node, which has little time, often needs no handshake.
          */
-        private final Map<InetAddress, HttpConnection> spare = new ConcurrentHashMap<>();
+        private final Map<InetAddress, PooledConnection> spare = new ConcurrentHashMap<>();
 
         /** The addresses with which a handshake is under way. */
         private final Set<InetAddress> shaking = ConcurrentHashMap.newKeySet();
@@ -150,8 +149,8 @@ final class HttpTransport extends RealTimeTransport {
             }
         }
 
-        private void keepSpare(final InetAddress address, final HttpConnection connection) {
-            Optional.ofNullable(spare.put(address, connection)).ifPresent(HttpConnection::close);
+        private void keepSpare(final InetAddress address, final PooledConnection connection) {
+            Optional.ofNullable(spare.put(address, connection)).ifPresent(PooledConnection::close);
             if (isClosed) {
                 forgetAllBut(List.of());
             }
@@ -160,7 +159,7 @@ final class HttpTransport extends RealTimeTransport {
         private void forgetAllBut(final List<InetAddress> kept) {
             for (final InetAddress address : List.copyOf(spare.keySet())) {
                 if (!kept.contains(address)) {
-                    Optional.ofNullable(spare.remove(address)).ifPresent(HttpConnection::close);
+                    Optional.ofNullable(spare.remove(address)).ifPresent(PooledConnection::close);
                 }
             }
         }
@@ -177,10 +176,10 @@ final class HttpTransport extends RealTimeTransport {
         private volatile InetAddress address;
 
         /** The idle connections, the one that was used last first. */
-        private final Deque<HttpConnection> idle = new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX);
+        private final Deque<PooledConnection> idle = new LinkedBlockingDeque<>(IDLE_CONNECTIONS_MAX);
 
         /** The idle connection that no other call may take from the next heartbeat; null for none. */
-        private final AtomicReference<HttpConnection> reserved = new AtomicReference<>();
+        private final AtomicReference<PooledConnection> reserved = new AtomicReference<>();
 
         private final Openings openings = new Openings(System.nanoTime());
 
@@ -221,14 +220,14 @@ final class HttpTransport extends RealTimeTransport {
             isAbandoned = true;
             lines.remove(this);
             unreserve();
-            final HttpConnection last = server.mayBeBalanced || isClosed || address == null ? null : idle.poll();
+            final PooledConnection last = server.mayBeBalanced || isClosed || address == null ? null : idle.poll();
             if (last != null) {
                 server.keepSpare(address, last);
             }
             closeIdle();
         }
 
-        private HttpConnection connect(final Sending sending) throws IOException {
+        private PooledConnection connect(final Sending sending) throws IOException {
             if (address != null) {
                 return connect(address, sending);
             }
@@ -238,7 +237,7 @@ final class HttpTransport extends RealTimeTransport {
                 final InetAddress next = untried.next();
                 server.addresses.onTried(next);
                 try {
-                    final HttpConnection connection = connect(next, sending);
+                    final PooledConnection connection = connect(next, sending);
                     address = next;
                     return connection;
                 } catch (final SocketException refused) {
@@ -249,7 +248,7 @@ final class HttpTransport extends RealTimeTransport {
             }
         }
 
-        private HttpConnection connect(final InetAddress to, final Sending sending) throws IOException {
+        private PooledConnection connect(final InetAddress to, final Sending sending) throws IOException {
             // A node that is slow with the handshake of an earlier attempt would be slower still with two.
             while (sending.seeksNode && !server.mayBeBalanced && server.shaking.contains(to) && !sending.isAborted()) {
                 sending.pause();
@@ -257,18 +256,18 @@ final class HttpTransport extends RealTimeTransport {
             if (sending.isAborted()) {
                 throw new SocketException("the batch was given up");
             }
-            final HttpConnection spare = server.spare.get(to);
+            final PooledConnection spare = server.spare.get(to);
             if (spare != null && !spare.misses(node) && server.spare.remove(to, spare)) {
                 keep(spare);
             }
             if (sending.isUrgent) {
-                final HttpConnection own = reserved.getAndSet(null);
+                final PooledConnection own = reserved.getAndSet(null);
                 if (own != null && sending.use(own).isUsable()) {
                     return own;
                 }
             }
             do {
-                for (HttpConnection next = idle.poll(); next != null; next = idle.poll()) {
+                for (PooledConnection next = idle.poll(); next != null; next = idle.poll()) {
                     if (sending.use(next).isUsable()) {
                         return next;
                     }
@@ -281,8 +280,8 @@ final class HttpTransport extends RealTimeTransport {
          * A handshake goes on when its batch is given up, and serves a later one. Otherwise a busy node would spend its
          * time on handshakes that are broken off and begun again.
          */
-        private HttpConnection open(final InetAddress to, final Sending sending) throws IOException {
-            final HttpConnection fresh = sending.use(new HttpConnection(server.url));
+        private PooledConnection open(final InetAddress to, final Sending sending) throws IOException {
+            final PooledConnection fresh = sending.use(new PooledConnection(server.url));
             final long beganNs = System.nanoTime();
             try {
                 fresh.connect(to, server.mayBeBalanced && node != 0 ? CONNECTED_WITHIN : Duration.ZERO);
@@ -314,7 +313,7 @@ final class HttpTransport extends RealTimeTransport {
             return true;
         }
 
-        private void takeBack(final HttpConnection connection, final Sending sending, final boolean isMisdirected) {
+        private void takeBack(final PooledConnection connection, final Sending sending, final boolean isMisdirected) {
             if (isMisdirected && !server.isBalancedByRequest) {
                 server.keepSpare(address, connection);
             } else if (sending.isUrgent) {
@@ -328,8 +327,8 @@ final class HttpTransport extends RealTimeTransport {
          * Heartbeats take turns on two connections, so that neither is closed as idle. Otherwise one change of an entry
          * that all clients watch would cost the node a handshake for each.
          */
-        private HttpConnection inTurnWithIdle(final HttpConnection used) {
-            final HttpConnection other = idle.peekFirst();
+        private PooledConnection inTurnWithIdle(final PooledConnection used) {
+            final PooledConnection other = idle.peekFirst();
             if (other == null || !other.hasRestedFor(KEPT_OPEN_EVERY) || !idle.remove(other)) {
                 return used;
             }
@@ -337,7 +336,7 @@ final class HttpTransport extends RealTimeTransport {
             return other;
         }
 
-        private void reserve(final HttpConnection connection) {
+        private void reserve(final PooledConnection connection) {
             if (!reserved.compareAndSet(null, connection)) {
                 keep(connection);
             } else if (isAbandoned || isClosed) {
@@ -348,13 +347,13 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         private void unreserve() {
-            final HttpConnection own = reserved.getAndSet(null);
+            final PooledConnection own = reserved.getAndSet(null);
             if (own != null && !idle.offerFirst(own)) {
                 own.close();
             }
         }
 
-        private void keep(final HttpConnection connection) {
+        private void keep(final PooledConnection connection) {
             if (!idle.offerFirst(connection)) {
                 connection.close();
             }
@@ -440,10 +439,11 @@ final class HttpTransport extends RealTimeTransport {
         try {
             for (int tries = 0; tries < MISDIRECTIONS_MAX; tries++) {
                 mayBeSent = false;
-                final HttpConnection connection = line.connect(sending);
+                final PooledConnection connection = line.connect(sending);
                 mayBeSent = true;
                 final boolean hadReachedNode = line.node != 0 && connection.reached() == line.node;
-                final HttpReply reply = connection.post("/client/batch?raw=true", token.get(), line.node, json);
+                final PooledConnection.Reply reply =
+                        connection.post("/client/batch?raw=true", token.get(), line.node, json);
                 final boolean isMisdirected = reply.status() == MISDIRECTED;
                 if (isMisdirected) {
                     line.server.onMisdirected(hadReachedNode);
@@ -456,7 +456,7 @@ final class HttpTransport extends RealTimeTransport {
                 if (calls.get(0) instanceof SessionCall.OpenSession) {
                     line.openings.onSessionOpened(System.nanoTime());
                 }
-                if (!reply.isLastOnConnection()) {
+                if (reply.keepsConnection()) {
                     sending.take().ifPresent(used -> line.takeBack(used, sending, isMisdirected));
                 }
                 if (!isMisdirected) {
@@ -480,7 +480,7 @@ final class HttpTransport extends RealTimeTransport {
         }
     }
 
-    private void shakeHands(final HttpConnection connection) throws IOException {
+    private void shakeHands(final PooledConnection connection) throws IOException {
         final Runnable cancelLimit = schedule(HANDSHAKE_MAX_NS, connection::close);
         try {
             connection.shakeHands(tls);
@@ -496,27 +496,26 @@ final class HttpTransport extends RealTimeTransport {
         return url.isSecure() ? "" : " (if this port speaks TLS, use https://)";
     }
 
-    private static void closeAll(final Deque<HttpConnection> connections) {
-        for (HttpConnection next = connections.poll(); next != null; next = connections.poll()) {
+    private static void closeAll(final Deque<PooledConnection> connections) {
+        for (PooledConnection next = connections.poll(); next != null; next = connections.poll()) {
             next.close();
         }
     }
 
     private static Failed unsent(final Exception failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CertificateException refusal) {
-                return new Failed(Failure.DENIED, TlsSocket.explain(refusal));
-            }
-            if (cause instanceof UnknownHostException) {
-                return new Failed(Failure.UNREACHABLE, "its name cannot be resolved");
-            }
+        final Optional<String> refusal = TlsSocket.refusalIn(failure);
+        if (refusal.isPresent()) {
+            return new Failed(Failure.DENIED, refusal.get());
+        }
+        if (failure instanceof UnknownHostException) {
+            return new Failed(Failure.UNREACHABLE, "its name cannot be resolved");
         }
         return failure instanceof ConnectException
                 ? new Failed(Failure.UNREACHABLE, "it accepts no connection")
                 : new Failed(Failure.BUSY, "the connection has failed: " + failure);
     }
 
-    private static Failed refusalOf(final HttpReply response) {
+    private static Failed refusalOf(final PooledConnection.Reply response) {
         final int status = response.status();
         final Optional<String> detail = WireJson.detailOf(response.body());
         final String explanation =

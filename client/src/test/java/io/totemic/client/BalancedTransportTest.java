@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.totemic.client.transport.ServerUrl;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Forms;

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.NamePrefix;
+import io.totemic.client.transport.ServerUrl;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
@@ -181,7 +182,12 @@ final class HttpTransportTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"https://shop_keeper_1:7627/, shop_keeper_1, 7627", "https://a_b, a_b, 443", "http://[::1], [::1], 80"})
+    @CsvSource({
+        "https://shop_keeper_1:7627/, shop_keeper_1, 7627",
+        "https://a_b, a_b, 443",
+        "https://keeper.1a:1, keeper.1a, 1",
+        "http://[::1], [::1], 80"
+    })
     void shouldReadHostAndPort(final String url, final String host, final int expectedPort) {
         assertThat(ServerUrl.of(url))
                 .extracting(ServerUrl::host, ServerUrl::port)

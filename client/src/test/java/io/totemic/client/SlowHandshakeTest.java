@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.totemic.client.transport.ServerUrl;
 import io.totemic.client.transport.Transport;
 import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;

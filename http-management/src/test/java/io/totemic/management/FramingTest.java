@@ -8,7 +8,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.totemic.client.transport.HttpReply;
 import io.totemic.client.transport.TlsSocket;
 import io.totemic.memory.ClientBudget;
 import io.totemic.spi.NodeServices;

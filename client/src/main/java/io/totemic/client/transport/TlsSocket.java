@@ -17,6 +17,8 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -24,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 
-/** The client's side of TLS, with the JDK alone, which is all that {@code totemic status} has. */
+/** The side of TLS that clients and commands have. */
 @InternalApi
 public final class TlsSocket {
 
@@ -33,19 +35,17 @@ public final class TlsSocket {
 
     private TlsSocket() {}
 
-    /**
-     * A socket, not connected yet, that checks the certificate and the name of the server.
-     *
-     * @param authorities PEM file of those that are trusted; null for those of the JVM
-     */
-    public static Socket create(final Path authorities) throws IOException {
+    /** Trusts the certificates of this PEM file, or those of the JVM if that is null. */
+    public static SSLSocketFactory factory(final Path authorities) throws IOException {
         try {
-            final SSLContext context = authorities == null ? SSLContext.getDefault() : trusting(authorities);
-            return checkingNames(context.getSocketFactory().createSocket());
+            return (authorities == null ? SSLContext.getDefault() : trusting(authorities)).getSocketFactory();
         } catch (final NoSuchFileException absent) {
             throw new IOException(authorities + ": there is no such file", absent);
         } catch (final GeneralSecurityException refused) {
-            throw new IOException("the trusted certificates cannot be read: " + refused.getMessage(), refused);
+            throw new IOException(
+                    (authorities == null ? "the trust store of Java" : authorities) + " cannot be read: "
+                            + refused.getMessage(),
+                    refused);
         }
     }
 
@@ -53,12 +53,14 @@ public final class TlsSocket {
     public static SSLSocket over(final Socket tcp, final SSLSocketFactory tls, final String host, final int port)
             throws IOException {
         final SSLSocket socket = (SSLSocket) tls.createSocket(tcp, host, port, true);
-        // The JDK finds no certificate right for a name with an underscore. It still checks the issuer.
-        final boolean isCheckedByJdk = !host.contains("_");
+        final String name = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+        // The JDK finds no certificate right for an odd name, such as one with an underscore. It still checks the
+        // issuer.
+        final boolean isCheckedByJdk = host.startsWith("[") || isStrict(name);
         try {
             (isCheckedByJdk ? checkingNames(socket) : socket).startHandshake();
             if (!isCheckedByJdk) {
-                checkExactName((X509Certificate) socket.getSession().getPeerCertificates()[0], host);
+                checkExactName((X509Certificate) socket.getSession().getPeerCertificates()[0], name);
             }
         } catch (final CertificateException wrong) {
             throw new SSLException(wrong);
@@ -66,22 +68,29 @@ public final class TlsSocket {
         return socket;
     }
 
-    private static void checkExactName(final X509Certificate certificate, final String host)
+    private static boolean isStrict(final String name) {
+        try {
+            final var _ = new SNIHostName(name);
+            return true;
+        } catch (final IllegalArgumentException odd) {
+            return false;
+        }
+    }
+
+    private static void checkExactName(final X509Certificate certificate, final String wanted)
             throws CertificateException {
-        final String wanted = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
         final Collection<List<?>> names = certificate.getSubjectAlternativeNames();
         if (names == null
                 || names.stream()
                         .noneMatch(name ->
                                 name.get(0).equals(DNS_NAME) && wanted.equalsIgnoreCase((String) name.get(1)))) {
             throw new CertificateException(
-                    "it lacks DNS:" + wanted + ", and no wildcard counts for a name with an underscore");
+                    "it lacks DNS:" + wanted + ", and no wildcard counts for a name that is no strict host name");
         }
     }
 
     /** Has this socket of TLS check that the certificate is for the name of the server. */
-    private static SSLSocket checkingNames(final Socket secure) {
-        final SSLSocket socket = (SSLSocket) secure;
+    private static SSLSocket checkingNames(final SSLSocket socket) {
         final SSLParameters parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         socket.setSSLParameters(parameters);
@@ -99,8 +108,17 @@ public final class TlsSocket {
         return context;
     }
 
-    /** Why the certificate of a server was refused, and what to look at. */
-    public static String explain(final CertificateException refusal) {
+    /** Why the certificate of a server was refused, and what to look at; empty if the failure has another cause. */
+    public static Optional<String> refusalIn(final Exception failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof CertificateException refusal) {
+                return Optional.of(explain(refusal));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static String explain(final CertificateException refusal) {
         for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
                 return "its certificate has expired, and must be renewed: " + cause.getMessage();

@@ -12,6 +12,7 @@ import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
 import io.totemic.daemon.recorder.FlightRecorder;
 import io.totemic.management.ManagementSettings;
+import io.totemic.management.status.NodeQuestion;
 import io.totemic.node.Instrumentation;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -19,11 +20,10 @@ import io.totemic.protocol.group.MemberEvent;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.agrona.IoUtil;
@@ -79,20 +79,10 @@ public final class WarmUpCommand implements Callable<Integer> {
         group.multicast("warm".getBytes(StandardCharsets.UTF_8))
                 .toCompletableFuture()
                 .get(DEADLINE_S, TimeUnit.SECONDS);
-        ask(URI.create(node.httpUrl() + "/cluster/members"));
-    }
-
-    /**
-     * Does not use the HTTP client of the JDK: its classes, including those of TLS, would be a tenth of the archive.
-     */
-    private static void ask(final URI url) throws IOException {
-        try (Socket socket = new Socket(url.getHost(), url.getPort())) {
-            socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(DEADLINE_S));
-            final String request = "GET " + url.getPath() + " HTTP/1.1\r\nHost: " + url.getAuthority()
-                    + "\r\nConnection: close\r\n\r\n";
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            socket.getInputStream().readAllBytes();
-        }
+        final Duration patience = Duration.ofSeconds(DEADLINE_S);
+        final var _ = NodeQuestion.to(node.httpUrl(), null, null, patience)
+                .send("GET", "/cluster/members", patience)
+                .success();
     }
 
     static int freePort() throws IOException {

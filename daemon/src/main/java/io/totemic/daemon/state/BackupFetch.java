@@ -4,10 +4,10 @@
  */
 package io.totemic.daemon.state;
 
+import io.totemic.client.transport.ServerReply;
 import io.totemic.replicated.engine.Backup;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URLDecoder;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +37,10 @@ final class BackupFetch {
             final Path partial = scratch.add(() -> Files.createTempFile(file.getParent(), ".totemic-", ".partial"));
             final Backup backup;
             try (SyncedOutput copy = new SyncedOutput(partial)) {
-                final HttpURLConnection response = node.request("GET", mayBePartial ? "backup?partial=true" : "backup");
-                readHeaders(response, progress, warnings);
-                backup = download(response, copy, scratch, progress);
+                try (ServerReply response = node.request("GET", mayBePartial ? "backup?partial=true" : "backup")) {
+                    readHeaders(response, progress, warnings);
+                    backup = download(response, copy, scratch, progress);
+                }
                 copy.sync();
             }
             scratch.commit(() -> {
@@ -52,18 +53,19 @@ final class BackupFetch {
     }
 
     private static void readHeaders(
-            final HttpURLConnection response, final Progress progress, final Consumer<String> warnings) {
-        progress.expect(Math.max(0, response.getHeaderFieldLong("Totemic-Estimated-Bytes", 0)));
-        final String leftOut = response.getHeaderField("Totemic-Left-Out");
-        if (leftOut != null) {
+            final ServerReply response, final Progress progress, final Consumer<String> warnings) {
+        final String estimate = response.field("Totemic-Estimated-Bytes");
+        progress.expect(estimate.matches("\\d{1,18}") ? Long.parseLong(estimate) : 0);
+        final String leftOut = response.field("Totemic-Left-Out");
+        if (!leftOut.isEmpty()) {
             warnings.accept("The backup is partial: " + URLDecoder.decode(leftOut, StandardCharsets.UTF_8));
         }
     }
 
     private static Backup download(
-            final HttpURLConnection response, final SyncedOutput copy, final Scratch scratch, final Progress progress)
+            final ServerReply response, final SyncedOutput copy, final Scratch scratch, final Progress progress)
             throws IOException {
-        try (InputStream body = new WatchedStream(response.getInputStream(), (bytes, offset, length) -> {
+        try (InputStream body = new WatchedStream(response.stream(), (bytes, offset, length) -> {
             scratch.check();
             copy.write(bytes, offset, length);
             progress.add(length);

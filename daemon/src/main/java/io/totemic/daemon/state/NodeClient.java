@@ -9,31 +9,29 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.client.credentials.ClientFolder;
 import io.totemic.client.credentials.SavedText;
 import io.totemic.client.credentials.TokenLine;
+import io.totemic.client.transport.ServerReply;
 import io.totemic.client.transport.TlsSocket;
+import io.totemic.management.status.NodeQuestion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.Proxy;
-import java.net.URI;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options that name a running node, and the requests to it. */
 final class NodeClient {
 
-    private static final int CONNECT_TIMEOUT_MS = 5_000;
-    private static final int READ_TIMEOUT_MS = 60_000;
+    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(60);
 
     /** A request that may have reached the node, and has not succeeded. */
     static final class Failure extends IOException {
@@ -52,7 +50,7 @@ final class NodeClient {
     @Option(
             names = "--node",
             paramLabel = "HOST:PORT",
-            defaultValue = "127.0.0.1:7626",
+            defaultValue = NodeQuestion.DEFAULT_NODE,
             description = "Where the node serves HTTP, or https://HOST:PORT; by default ${DEFAULT-VALUE}.")
     private String node;
 
@@ -80,6 +78,11 @@ final class NodeClient {
     /** The nodes that may be asked, beginning with the one that has answered last. Empty before the first request. */
     private final Deque<String> nodes = new ArrayDeque<>();
 
+    /** Null for the authorities of the JVM, and for no token. */
+    private SSLSocketFactory tls;
+
+    private String token;
+
     /** Passes on the items of all pages. {@code query} is empty, or begins with an ampersand. */
     void forEach(final String list, final String query, final Consumer<List<JsonNode>> onPage) throws IOException {
         String cursor = "";
@@ -103,13 +106,15 @@ final class NodeClient {
 
     /** The body of a successful response to a route below {@code /cluster}. */
     InputStream send(final String method, final String route) throws IOException {
-        return request(method, route).getInputStream();
+        return request(method, route).stream();
     }
 
     /** The same response with its headers. */
-    HttpURLConnection request(final String method, final String route) throws IOException {
+    ServerReply request(final String method, final String route) throws IOException {
         if (nodes.isEmpty()) {
-            nodes.addAll(folder == null ? List.of(node) : completeFrom(new ClientFolder(folder)));
+            final List<String> named = folder == null ? List.of(node) : completeFrom(new ClientFolder(folder));
+            readCredentials(named);
+            nodes.addAll(named);
         }
         final List<String> obstacles = new ArrayList<>();
         while (true) {
@@ -136,40 +141,43 @@ final class NodeClient {
                         && (sent.status == Failure.UNANSWERED || sent.status == HttpURLConnection.HTTP_UNAVAILABLE));
     }
 
-    private HttpURLConnection requestOnce(final String method, final String route) throws IOException {
-        final HttpURLConnection connection = prepare(route);
-        connection.setRequestMethod(method);
+    private ServerReply requestOnce(final String method, final String route) throws IOException {
+        final NodeQuestion question;
         try {
-            connection.connect();
-        } catch (final IOException | IllegalArgumentException e) {
-            throw new IOException(
-                    "no node answers at " + node + ": " + e.getMessage()
-                            + (e instanceof SSLHandshakeException ? "; see --ca" : "; see --node"),
-                    e);
-        }
-        final int status;
-        try {
-            status = connection.getResponseCode();
+            question = NodeQuestion.to(node, tls, token, NodeQuestion.PATIENCE);
         } catch (final IOException e) {
-            throw new Failure(
-                    Failure.UNANSWERED, "no node answers at " + node + ": " + e.getMessage() + "; see --node");
+            throw new IOException(
+                    absence(e) + (e.getCause() instanceof SSLException ? "; see --ca" : "; see --node"), e);
         }
-        if (status < HttpURLConnection.HTTP_MULT_CHOICE) {
-            return connection;
+        final ServerReply reply;
+        try {
+            reply = question.send(method, "/cluster/" + route, ANSWERED_WITHIN);
+        } catch (final IOException e) {
+            throw new Failure(Failure.UNANSWERED, absence(e) + "; see --node");
         }
-        try (InputStream problem = connection.getErrorStream()) {
-            final boolean isJson = problem != null
-                    && String.valueOf(connection.getContentType()).contains("json");
+        if (reply.status() < HttpURLConnection.HTTP_MULT_CHOICE) {
+            return reply;
+        }
+        try (reply) {
             throw new Failure(
-                    status,
-                    node + " answers " + status
-                            + (isJson
-                                    ? ": "
-                                            + json.readTree(problem)
-                                                    .path("detail")
-                                                    .asText()
-                                    : "")
-                            + (status == HttpURLConnection.HTTP_UNAUTHORIZED ? "; see --token-file" : ""));
+                    reply.status(),
+                    node + " answers " + reply.status() + detailOf(reply)
+                            + (reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED ? "; see --token-file" : ""));
+        }
+    }
+
+    private String absence(final IOException failure) {
+        return "no node answers at " + node + ": " + failure.getMessage();
+    }
+
+    /** The status counts even if its body is torn, because the request has reached a node. */
+    private String detailOf(final ServerReply problem) {
+        try {
+            return problem.field("Content-Type").contains("json")
+                    ? ": " + json.readTree(problem.bytes()).path("detail").asText()
+                    : "";
+        } catch (final IOException torn) {
+            return "";
         }
     }
 
@@ -185,38 +193,18 @@ final class NodeClient {
         }
     }
 
-    private HttpURLConnection prepare(final String route) throws IOException {
-        final String base = (node.matches("https?://.*") ? node : "http://" + node).replaceFirst("/$", "");
-        final HttpURLConnection connection;
-        try {
-            connection = (HttpURLConnection)
-                    URI.create(base + "/cluster/" + route).toURL().openConnection(Proxy.NO_PROXY);
-            if (authorities != null && connection instanceof HttpsURLConnection secure) {
-                secure.setSSLSocketFactory(TlsSocket.trusting(authorities).getSocketFactory());
+    /** Reads each file once, since it may be a pipe. */
+    private void readCredentials(final List<String> named) throws IOException {
+        for (final String each : named) {
+            if (!NodeQuestion.isAddress(each)) {
+                throw new IOException("--node is " + each + ", must be HOST:PORT");
             }
-        } catch (final IllegalArgumentException e) {
-            throw new IOException("--node is " + node + ", must be HOST:PORT", e);
-        } catch (final GeneralSecurityException e) {
-            throw new IOException(authorities + " cannot be read: " + e.getMessage(), e);
-        }
-        connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
-        connection.setReadTimeout(READ_TIMEOUT_MS);
-        connection.setInstanceFollowRedirects(false);
-        connection.setRequestProperty("Accept", "*/*");
-        if (tokenFile != null) {
-            authorize(connection);
-        }
-        return connection;
-    }
-
-    private void authorize(final HttpURLConnection connection) throws IOException {
-        if (!(connection instanceof HttpsURLConnection)
-                && !InetAddress.getByName(connection.getURL().getHost()).isLoopbackAddress()) {
-            throw new IOException("the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
+            if (tls == null && authorities != null && each.startsWith("https://")) {
+                tls = TlsSocket.factory(authorities);
+            }
         }
         try {
-            connection.setRequestProperty(
-                    "Authorization", "Bearer " + TokenLine.firstIn(SavedText.decode(SavedText.read(tokenFile))));
+            token = tokenFile == null ? null : TokenLine.firstIn(SavedText.decode(SavedText.read(tokenFile)));
         } catch (final IllegalArgumentException mistake) {
             throw new IOException(tokenFile + " cannot be used: " + mistake.getMessage(), mistake);
         }

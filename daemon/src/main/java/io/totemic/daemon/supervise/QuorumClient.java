@@ -7,24 +7,23 @@ package io.totemic.daemon.supervise;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.totemic.async.DaemonThreads;
-import io.totemic.client.transport.HttpReply;
+import io.totemic.client.transport.ServerReply;
 import io.totemic.management.status.NodeQuestion;
 import io.totemic.supervision.core.QuorumAnswer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import org.agrona.CloseHelper;
 
 /** Asks a node for its quorum: {@code GET /cluster/quorum}. */
 final class QuorumClient {
 
-    private static final long TIMEOUT_MS = 500;
+    private static final Duration TIMEOUT = Duration.ofMillis(500);
     private static final QuorumAnswer NO_ANSWER = QuorumAnswer.unknown("the node does not answer");
 
     private final ObjectMapper json = new ObjectMapper();
@@ -38,15 +37,13 @@ final class QuorumClient {
 
     /** The answer of the node. The stage never fails. */
     CompletionStage<QuorumAnswer> ask() {
-        final Socket socket = new Socket();
-        return CompletableFuture.supplyAsync(() -> ask(socket), threads)
-                .completeOnTimeout(NO_ANSWER, TIMEOUT_MS, TimeUnit.MILLISECONDS)
-                .whenComplete((answer, failure) -> CloseHelper.quietClose(socket));
+        return CompletableFuture.supplyAsync(this::await, threads)
+                .completeOnTimeout(NO_ANSWER, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private QuorumAnswer ask(final Socket socket) {
-        try {
-            return read(NodeQuestion.ask(socket, node, "/cluster/quorum"));
+    private QuorumAnswer await() {
+        try (ServerReply reply = NodeQuestion.to(node, null, null, TIMEOUT).send("GET", "/cluster/quorum", TIMEOUT)) {
+            return read(reply);
         } catch (final ConnectException refused) {
             // Nobody listens, so the node has ended, and the others may already be quorate without it.
             return QuorumAnswer.lost("the node is not running");
@@ -55,13 +52,14 @@ final class QuorumClient {
         }
     }
 
-    private QuorumAnswer read(final HttpReply response) {
+    private QuorumAnswer read(final ServerReply response) throws IOException {
         if (response.status() != HttpURLConnection.HTTP_OK) {
             return QuorumAnswer.unknown("the node answers with HTTP status " + response.status());
         }
+        final byte[] body = response.bytes();
         final JsonNode answer;
         try {
-            answer = json.readTree(response.text());
+            answer = json.readTree(body);
         } catch (final IOException malformed) {
             return QuorumAnswer.unknown("the node does not answer with JSON");
         }

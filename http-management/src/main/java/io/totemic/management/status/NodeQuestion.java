@@ -4,67 +4,99 @@
  */
 package io.totemic.management.status;
 
-import io.totemic.client.transport.HttpReply;
-import java.io.BufferedInputStream;
+import io.totemic.client.transport.ServerConnection;
+import io.totemic.client.transport.ServerReply;
+import io.totemic.client.transport.ServerUrl;
+import io.totemic.client.transport.TlsSocket;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 
-/**
- * A question to a node over HTTP. It needs few classes, whereas the HTTP client of the JDK would take longer to load
- * than everything else that a command does.
- */
+/** One request of a command to a node, on a connection of the Java client. */
 public final class NodeQuestion {
 
     /** The default address of a node. */
     public static final String DEFAULT_NODE = "127.0.0.1:7626";
 
-    private static final int TIMEOUT_MS = 5_000;
-    private static final int PORT_MAX = 65_535;
+    /** How long a node may take to connect, and for a usual answer. */
+    public static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private NodeQuestion() {}
+    private final ServerConnection connection;
+    private final String token;
 
-    /** Whether this is {@code HOST:PORT}. */
-    public static boolean isAddress(final String node) {
-        return node.lastIndexOf(':') > 0 && port(node) >= 0;
+    private NodeQuestion(final ServerConnection connection, final String token) {
+        this.connection = connection;
+        this.token = token;
     }
 
-    private static int port(final String node) {
+    /** Whether this is {@code HOST:PORT} or a URL. */
+    public static boolean isAddress(final String node) {
         try {
-            final int port = Integer.parseInt(node.substring(node.lastIndexOf(':') + 1));
-            return port > PORT_MAX ? -1 : port;
-        } catch (final NumberFormatException notANumber) {
-            return -1;
+            final var _ = ServerUrl.ofNode(node);
+            return true;
+        } catch (final IllegalArgumentException other) {
+            return false;
         }
     }
 
+    /** Sends {@code GET path} without a token, and waits for the response for some seconds. */
+    public static ServerReply ask(final String node, final String path) throws IOException {
+        return to(node, null, null, PATIENCE).send("GET", path, PATIENCE);
+    }
+
     /**
-     * Sends {@code GET path} to a node, and waits for the response for some seconds.
+     * Connects to the first address of the node that takes a connection. Nothing is sent yet.
      *
+     * @param tls null to trust what the JVM trusts
+     * @param token null for none
      * @throws java.net.ConnectException if nobody listens there
-     * @throws IOException if there is no answer
      */
-    public static HttpReply ask(final String node, final String path) throws IOException {
-        return ask(new Socket(), node, path);
-    }
-
-    /** Like the other method, with a socket that is not connected yet, and is closed afterwards. */
-    public static HttpReply ask(final Socket socket, final String node, final String path) throws IOException {
-        return ask(socket, node, path, null);
-    }
-
-    /** The same with a token, or with null. */
-    static HttpReply ask(final Socket socket, final String node, final String path, final String token)
+    public static NodeQuestion to(
+            final String node, final SSLSocketFactory tls, final String token, final Duration patience)
             throws IOException {
-        try (socket) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            socket.connect(new InetSocketAddress(node.substring(0, node.lastIndexOf(':')), port(node)), TIMEOUT_MS);
-            // With HTTP 1.0 the node closes the connection after its response and sends it in one piece.
-            final String request = "GET " + path + " HTTP/1.0\r\nHost: " + node
-                    + (token == null ? "" : "\r\nAuthorization: Bearer " + token) + "\r\n\r\n";
-            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-            return HttpReply.read(new BufferedInputStream(socket.getInputStream()));
+        final ServerUrl url;
+        final InetAddress[] addresses;
+        try {
+            url = ServerUrl.ofNode(node);
+            addresses = InetAddress.getAllByName(url.host());
+        } catch (final IllegalArgumentException mistake) {
+            throw new IOException(mistake.getMessage(), mistake);
+        } catch (final UnknownHostException unknown) {
+            throw new IOException("its name cannot be resolved", unknown);
+        }
+        for (int next = 0; ; next++) {
+            if (token != null && !url.isSecure() && !addresses[next].isLoopbackAddress()) {
+                throw new IOException(
+                        "the token is not sent in the clear: use a loopback address, or https://HOST:PORT");
+            }
+            final ServerConnection connection = new ServerConnection(url);
+            try {
+                connection.connect(addresses[next], patience);
+                connection.limitSilence(patience);
+                connection.shakeHands(tls == null && url.isSecure() ? TlsSocket.factory(null) : tls);
+                return new NodeQuestion(connection, token);
+            } catch (final IOException failure) {
+                connection.close();
+                final Optional<String> refusal = TlsSocket.refusalIn(failure);
+                if (next == addresses.length - 1) {
+                    throw refusal.isPresent() ? new IOException(refusal.get(), failure) : failure;
+                }
+            }
+        }
+    }
+
+    /** Sends the request, which has no body. The node may be silent for {@code patience} at a time. */
+    public ServerReply send(final String method, final String path, final Duration patience) throws IOException {
+        try {
+            connection.limitSilence(patience);
+            return connection.send(method, path, token, Map.of("Connection", "close"), new byte[0]);
+        } catch (final IOException failure) {
+            connection.close();
+            throw failure;
         }
     }
 }

@@ -7,7 +7,7 @@ package io.totemic.management.status;
 import io.totemic.client.credentials.ClientFolder;
 import io.totemic.client.credentials.SavedText;
 import io.totemic.client.credentials.TokenLine;
-import io.totemic.client.transport.HttpReply;
+import io.totemic.client.transport.ServerReply;
 import io.totemic.client.transport.TlsSocket;
 import io.totemic.protocol.Shown;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The command {@code totemic status}: prints the page that the node on this host writes.
@@ -179,15 +178,15 @@ public final class StatusClient {
         final boolean isColoured = !isJson && isTerminal();
         try {
             final String path = "/cluster/status?format=" + (isJson ? JSON : isColoured ? COLOUR : TEXT);
-            final HttpReply answer = node.startsWith(HTTPS)
-                    ? NodeQuestion.ask(TlsSocket.create(authorities), node.substring(HTTPS.length()), path, token)
-                    : NodeQuestion.ask(node, path);
-            print(
-                    isJson
-                            ? Shown.json(answer.success().stripTrailing())
-                                    + (answer.success().endsWith("\n") ? "\n" : "")
-                            : answer.success());
-            return statusOf(answer.fields().getOrDefault(LEVEL.toLowerCase(Locale.ROOT), ""));
+            final ServerReply answer = NodeQuestion.to(
+                            node,
+                            authorities == null ? null : TlsSocket.factory(authorities),
+                            token,
+                            NodeQuestion.PATIENCE)
+                    .send("GET", path, NodeQuestion.PATIENCE);
+            final String page = answer.success();
+            print(isJson ? Shown.json(page.stripTrailing()) + (page.endsWith("\n") ? "\n" : "") : page);
+            return statusOf(answer.field(LEVEL));
         } catch (final IOException unreachable) {
             if (!others.isEmpty()) {
                 node = others.remove(0);

@@ -7,7 +7,6 @@ package io.totemic.fuzz;
 import io.totemic.aeron.AssemblerTarget;
 import io.totemic.aeron.DatagramTarget;
 import io.totemic.client.credentials.PemTarget;
-import io.totemic.client.transport.HttpReplyTarget;
 import io.totemic.config.KeyFileTarget;
 import io.totemic.cpg.core.ChunksTarget;
 import io.totemic.daemon.recorder.RecordingTarget;
@@ -70,7 +69,6 @@ public final class FuzzTargets {
         targets.put("client-calls", ClientCallsTarget::new);
         targets.put("client-tokens", ClientTokensTarget::new);
         targets.put("pem", PemTarget::new);
-        targets.put("http-reply", HttpReplyTarget::new);
         targets.put("map-command", MapTargets::commands);
         targets.put("map-result", MapTargets::results);
         targets.put("map-state", MapTargets::states);
