@@ -58,14 +58,6 @@ public final class StateBudget {
     /** The same for an election, whose replica never holds more than one lock. */
     private static final long ELECTION_BYTES = 16 * 1024;
 
-    /** However small the budget is, a node may open so many states. */
-    private static final int STATES_MIN = 256;
-
-    /** Each state costs a round at each change of the ring, so a node keeps only so many for other applications. */
-    private static final int SPARES_MAX = 200;
-
-    private static final int SPARES_MIN = 16;
-
     private static final Logger REPLICA = NodeLoggers.get("totemic.REPLICA");
     /** The sizes of durable states are noted again when the states have changed by this fraction of the budget. */
     private static final int REVIEW_STEPS = 256;
@@ -116,7 +108,8 @@ public final class StateBudget {
         this.titles = titles;
     }
 
-    private static long emptyBytesOf(final String group) {
+    /** What the state of this group needs without any content. */
+    public static long emptyBytesOf(final String group) {
         return group.startsWith(Candidate.ELECTIONS.prefix()) ? ELECTION_BYTES : REPLICA_BYTES;
     }
 
@@ -286,16 +279,31 @@ public final class StateBudget {
     }
 
     /**
-     * Checks that one more state may be opened beside so many.
+     * Why there is no room for a new state; empty if there is. Data and lock tables each have a reserve, so that
+     * neither keeps the other from being opened.
      *
-     * @throws IllegalStateException if the states would use up the budget of this node although they are empty
+     * @param alikeBytes what the open states of its sort need without their content
+     * @param allBytes the same for all open states, also those whose replicas have not started yet
      */
-    public synchronized void checkRoomToOpen(final int open) {
-        if (open >= statesMax()) {
-            throw new IllegalStateException(open + " maps and lock tables are open, which is the most for a budget of "
-                    + Fill.of(ledger.ownBudget()) + ": close some, share one map among tenants, or raise the heap or "
-                    + Fill.SETTING);
-        }
+    public synchronized Optional<String> refusalToOpen(final String group, final long alikeBytes, final long allBytes) {
+        final long bytes = emptyBytesOf(group);
+        final long usedBytes = ledger.usedBytes() + Math.max(0, allBytes - emptyBytes);
+        return usedBytes + bytes <= limitBytes || alikeBytes + bytes <= reserve().size()
+                ? Optional.empty()
+                : Optional.of("the budget for replicated state has no room for " + Shown.text(titleOf(group))
+                        + ", which is new and needs " + Fill.of(bytes) + ". All states together use "
+                        + Fill.of(usedBytes, limitBytes)
+                        + ledger.smallestNode()
+                                .map(node -> ", the budget of node " + node)
+                                .orElse("")
+                        + ", and " + Fill.of(allBytes) + " of that just by being open. To make room, remove data, or"
+                        + " whole states with totemic data destroy, or give the nodes a larger heap or "
+                        + Fill.SETTING);
+    }
+
+    /** The smallest budget of all nodes. */
+    public long limitBytes() {
+        return limitBytes;
     }
 
     /** Warns if the application has given a state a limit that the budget does not let it reach. */
@@ -334,11 +342,6 @@ public final class StateBudget {
         onNews.run();
     }
 
-    /** How many states this node may open. */
-    public synchronized long statesMax() {
-        return Math.max(STATES_MIN, ledger.ownBudget() / REPLICA_BYTES);
-    }
-
     /** Whether {@link #refusalToHold} knows enough of the states on these other nodes. */
     public synchronized boolean hasHeard(final NodeSet nodes) {
         return !needsExchange() || (ledger.hasHeard(nodes) && storedSizesRead.isDone());
@@ -357,11 +360,6 @@ public final class StateBudget {
                 : Optional.of("it needs " + Fill.of(bytes) + ", and other states take " + Fill.of(heldBytes)
                         + " of this keeper's budget of " + Fill.of(ledger.ownBudget())
                         + ": give the keeper a larger heap or " + Fill.SETTING);
-    }
-
-    /** How many states the node of an application may hold that nobody uses. As many again may be in use elsewhere. */
-    public synchronized int sparesMax() {
-        return (int) Math.min(SPARES_MAX, Math.max(SPARES_MIN, ledger.ownBudget() / 8 / REPLICA_BYTES));
     }
 
     /** Whether the size of this state is known, from another node or from the notes of this one. */

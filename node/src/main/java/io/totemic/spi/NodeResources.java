@@ -43,8 +43,9 @@ public final class NodeResources implements Replicas.Source {
     private final RecordFiles files = new RecordFiles();
     private final StateBudget budget = new StateBudget(StateTypes::titleOf, new SizesFile(files));
     private final Keeping keeping = new Keeping();
-    private final OpenStates openStates = new OpenStates(keeping, budget::sparesMax);
-    private final ReplicaRegistry registry = new ReplicaRegistry(budget, keeping, openStates);
+    private final OpenStates openStates = new OpenStates(keeping);
+    private final NewStates newStates = new NewStates(budget, keeping, files);
+    private final ReplicaRegistry registry = new ReplicaRegistry(newStates, keeping, openStates);
     private volatile Headroom headroom = new Headroom(Runtime.getRuntime().maxMemory());
     private volatile NamePrefix prefix = NamePrefix.NONE;
     private volatile LifeStore lives = LifeStore.NONE;
@@ -149,6 +150,11 @@ public final class NodeResources implements Replicas.Source {
     /** The states that the prefix of this node may hide. */
     public HiddenStates hiddenStates() {
         return hiddenStates;
+    }
+
+    /** Decides whether a new state may be opened. */
+    public NewStates newStates() {
+        return newStates;
     }
 
     /** The states that are open on this node. */

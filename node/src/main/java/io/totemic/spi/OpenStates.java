@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -76,7 +75,6 @@ public final class OpenStates {
     }
 
     private final Keeping keeping;
-    private final IntSupplier sparesMax;
     private final Map<String, List<Entry>> byGroup = new HashMap<>();
 
     /** The groups of which actors of the application run replicas by themselves, with the number of those actors. */
@@ -85,9 +83,8 @@ public final class OpenStates {
     private long openings;
     private boolean isKeeperOpening;
 
-    OpenStates(final Keeping keeping, final IntSupplier sparesMax) {
+    OpenStates(final Keeping keeping) {
         this.keeping = keeping;
-        this.sparesMax = sparesMax;
     }
 
     /** What a second user of this group is told. */
@@ -168,11 +165,8 @@ public final class OpenStates {
         }
         // An application frees the memory of a state that is not durable by closing it on all nodes.
         keeping.setDeclined(wish.group, !entry.isDurable && !entry.state.isClosed());
-        final boolean stays = mayStay
-                && entry.isDurable
-                && keeping.host() == Keeping.Host.APPLICATION
-                && !entry.state.hasEnded()
-                && spares() <= sparesMax.getAsInt();
+        final boolean stays =
+                mayStay && entry.isDurable && keeping.host() == Keeping.Host.APPLICATION && !entry.state.hasEnded();
         if (!stays) {
             entry.state.close();
         }
@@ -235,16 +229,6 @@ public final class OpenStates {
                 && !reserved.containsKey(group)
                 && entries != null
                 && entries.stream().allMatch(entry -> entry.handles == 0);
-    }
-
-    /** The number of spares that are not closed. */
-    public synchronized int spares() {
-        return keeping.host() != Keeping.Host.APPLICATION
-                ? 0
-                : (int) byGroup.values().stream()
-                        .flatMap(List::stream)
-                        .filter(entry -> entry.handles == 0 && !entry.state.isClosed())
-                        .count();
     }
 
     /** The oldest state of this group that is not closed, if it is of this type. */

@@ -6,7 +6,6 @@ package io.totemic.spi;
 
 import io.totemic.Replicas.Status;
 import io.totemic.annotation.InternalApi;
-import io.totemic.memory.StateBudget;
 import io.totemic.protocol.SickNode;
 import io.totemic.spi.ReplicaCommand.Depart;
 import io.totemic.spi.ReplicaCommand.Export;
@@ -230,13 +229,13 @@ public final class ReplicaRegistry {
     private final AtomicLong numbers = new AtomicLong();
     private final Set<Delay> delays = new CopyOnWriteArraySet<>();
     private final HostedSessions sessions = new HostedSessions();
-    private final StateBudget budget;
+    private final NewStates newStates;
     private final Keeping keeping;
     private final OpenStates open;
     private Watch watch;
 
-    ReplicaRegistry(final StateBudget budget, final Keeping keeping, final OpenStates open) {
-        this.budget = budget;
+    ReplicaRegistry(final NewStates newStates, final Keeping keeping, final OpenStates open) {
+        this.newStates = newStates;
         this.keeping = keeping;
         this.open = open;
     }
@@ -396,14 +395,17 @@ public final class ReplicaRegistry {
      * From now on this group counts as not serving whenever no replica of it is registered.
      *
      * @return ends that, and forgets a failure of the replica
-     * @throws IllegalArgumentException if no group can have this name
+     * @throws IllegalStateException if the state is new, and the budget has no room for it
      */
     public Runnable expect(final String group) {
-        budget.checkRoomToOpen(expected.size() - open.spares());
+        newStates.admit(group).ifPresent(refusal -> {
+            throw new IllegalStateException(refusal);
+        });
         expected.add(group);
         final AtomicBoolean isExpected = new AtomicBoolean(true);
         return () -> {
             if (isExpected.getAndSet(false)) {
+                newStates.release(group);
                 expected.remove(group);
                 failures.remove(group);
             }

@@ -16,7 +16,6 @@ import io.totemic.lock.Candidate;
 import io.totemic.lock.LockEngine;
 import io.totemic.lock.engine.LockType;
 import io.totemic.lock.engine.TableCalls;
-import io.totemic.memory.SharedLimit;
 import io.totemic.replicated.StateKind;
 import io.totemic.spi.BareNames;
 import io.totemic.spi.ClientRequests;
@@ -26,7 +25,6 @@ import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.OpenStates;
 import io.totemic.spi.ReplicaRegistry;
-import io.totemic.spi.StateTypes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,16 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the states that clients name, and has them opened if need be. Part of the actor. */
 final class States {
-    /** Clients get no new map, queue or topic while so many are open on their node. */
-    static final int OPEN_MAX = 200;
-
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final long OPENED_WITHIN_NS = TimeUnit.SECONDS.toNanos(10);
@@ -130,7 +124,7 @@ final class States {
         if (find(state).isPresent()) {
             return true;
         }
-        if (mayCreate && keeping.isPresent() && hasRoomFor(question, state, nowNs)) {
+        if (mayCreate && keeping.isPresent() && isWithinQuota(question, state, nowNs)) {
             keep(state.group(), question);
         }
         return false;
@@ -159,50 +153,17 @@ final class States {
         if (table(name).isPresent()) {
             return true;
         }
-        if (name.equals(StateName.LOCKS) || hasRoomFor(question, name, nowNs)) {
+        if (name.equals(StateName.LOCKS) || isWithinQuota(question, name, nowNs)) {
             openTable(LockEngine.TABLES.nameOf(name.group()), question, nowNs);
         }
         return question.isAnswered();
     }
 
-    private boolean hasRoomFor(final Question question, final StateName wanted, final long nowNs) {
-        final Optional<String> refusal = refusalOf(wanted, question.rights());
-        if (refusal.isPresent()) {
-            question.refuse(Refusal.TOO_MANY_STATES, refusal.get());
-        } else if (question.rights().statesMax() != Rights.ANY_STATES) {
+    private boolean isWithinQuota(final Question question, final StateName wanted, final long nowNs) {
+        if (question.rights().statesMax() != Rights.ANY_STATES) {
             checkQuota(question, wanted, nowNs);
         }
         return !question.isAnswered();
-    }
-
-    /** Elections and data are counted apart, so that neither can use up the names of the other. */
-    private Optional<String> refusalOf(final StateName wanted, final Rights rights) {
-        if (open.size() < OPEN_MAX) {
-            return Optional.empty();
-        }
-        final Map<String, Long> byNoun = open.groups().stream()
-                .filter(group -> group.startsWith(LockEngine.TABLES.prefix()) == wanted.isTable())
-                .collect(Collectors.groupingBy(
-                        group -> StateTypes.kindOf(group).noun(), TreeMap::new, Collectors.counting()));
-        final long most = wanted.isTable()
-                ? Math.max(OPEN_MAX, NodeServices.of(node).budget().statesMax() / 2)
-                : OPEN_MAX;
-        final LongSupplier own = () -> openNames()
-                .filter(state -> state.isTable() == wanted.isTable() && rights.mayWrite(state.name()))
-                .count();
-        if (new SharedLimit(most)
-                .admits(byNoun.values().stream().mapToLong(Long::longValue).sum(), own, 1)) {
-            return Optional.empty();
-        }
-        final String counts = byNoun.entrySet().stream()
-                .map(each -> each.getValue() + " " + each.getKey() + (each.getValue() == 1 ? "" : "s"))
-                .collect(Collectors.joining(", "));
-        return Optional.of("node " + node.self() + " has " + counts + " open, and clients may add none beyond " + most
-                + (wanted.isTable()
-                        ? ": use locks in place of some elections, or give the nodes a larger heap. An election closes"
-                                + " within minutes once it has no candidate"
-                        : ": find those that are not needed with totemic data list, and remove them with totemic data"
-                                + " destroy"));
     }
 
     private void checkQuota(final Question question, final StateName wanted, final long nowNs) {

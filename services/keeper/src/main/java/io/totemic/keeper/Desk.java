@@ -4,9 +4,9 @@
  */
 package io.totemic.keeper;
 
-import io.totemic.budget.BudgetUse;
 import io.totemic.calls.ServiceEnd;
 import io.totemic.spi.Keeping;
+import io.totemic.spi.NewStates;
 import io.totemic.spi.NodeServices;
 import io.totemic.spi.OpenState;
 import io.totemic.spi.StateType;
@@ -19,7 +19,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Takes the requests of clients on their threads, and holds them for the actor of the keeper. */
 final class Desk {
@@ -28,15 +27,18 @@ final class Desk {
     record Kept(OpenState state, Keeping.Note note) {}
 
     private final NodeServices services;
+    private final NewStates newStates;
     private final Map<String, Kept> open = new ConcurrentSkipListMap<>();
 
-    /** A request stays until its state is open, so that it counts against the limit meanwhile. */
+    /** A request stays until its state is open, and counts against the budget meanwhile. */
     private final SortedSet<String> requests = new TreeSet<>();
 
     private Map<String, String> refusals = Map.of();
 
     Desk(final NodeServices services) {
         this.services = services;
+        newStates = services.resources().newStates();
+        newStates.prepare();
     }
 
     /** See {@link Keeper#keep}. {@code wake} runs if the actor has something to do. */
@@ -50,7 +52,8 @@ final class Desk {
             kept.note().onAsked();
             return Optional.empty();
         }
-        final Optional<String> refusal = refusalOf(group);
+        final Optional<String> refusal =
+                refusalOf(group).or(() -> requests.contains(group) ? Optional.empty() : newStates.admit(group));
         if (refusal.isEmpty() && requests.add(group)) {
             wake.run();
         }
@@ -69,23 +72,7 @@ final class Desk {
         } catch (final IllegalArgumentException wrong) {
             return Optional.of(wrong.getMessage());
         }
-        if (refusals.containsKey(group) || requests.contains(group) || open.containsKey(group)) {
-            return Optional.ofNullable(refusals.get(group));
-        }
-        // The rest is for following what applications, and the clients of other keepers, open at the same time.
-        final long most = services.budget().statesMax() / 2;
-        final long alike = Stream.concat(open.keySet().stream(), requests.stream())
-                .filter(other -> StateTypes.ofKept(other).orElseThrow().holdsData() == type.holdsData())
-                .count();
-        if (alike >= most) {
-            return Optional.of("clients may open no more than " + most
-                    + (type.holdsData()
-                            ? " maps, queues and topics on this keeper: remove some with totemic data destroy"
-                            : " elections on this keeper: use locks in place of some")
-                    + ", or give the keepers a larger heap");
-        }
-        final BudgetUse use = services.budget().use();
-        return use.usedBytes() >= use.limitBytes() && type.holdsData() ? Optional.of(use.refusal()) : Optional.empty();
+        return Optional.ofNullable(refusals.get(group));
     }
 
     /** A live view of the open states, by their groups. */
@@ -100,6 +87,7 @@ final class Desk {
     synchronized void onOpened(final String group, final Kept kept) {
         open.put(group, kept);
         if (requests.remove(group)) {
+            newStates.release(group);
             kept.note().onAsked();
         }
     }

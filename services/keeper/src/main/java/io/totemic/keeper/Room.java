@@ -4,6 +4,7 @@
  */
 package io.totemic.keeper;
 
+import io.totemic.budget.Fill;
 import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeSet;
 import io.totemic.spi.Keeping;
@@ -57,11 +58,15 @@ final class Room {
         if (!isBesideApplication) {
             return budget.refusalToHold(group, desk.open().keySet());
         }
-        // Files that nobody uses must leave room for the states of a new release.
-        final int spares = services.openStates().spares();
-        if (spares >= (isOpenElsewhere ? 2 : 1) * budget.sparesMax()) {
-            return Optional.of("this node holds " + spares + " states that its application does not have"
-                    + " open, which is the most: remove those that are not needed with totemic data destroy");
+        // An application that kept nothing may have left more files than the heap has room for.
+        if (!isOpenElsewhere) {
+            final long emptyBytes = services.resources().newStates().emptyBytes();
+            final long limitBytes = budget.limitBytes();
+            if (emptyBytes >= limitBytes + limitBytes / 2) {
+                return Optional.of("no node uses it, and the open states take " + Fill.of(emptyBytes, limitBytes)
+                        + " without their content: remove those that are not needed with totemic data"
+                        + " destroy, or give the nodes a larger heap");
+            }
         }
         return budget.refusalOfSpare(group, uncountedBytesOf(group));
     }

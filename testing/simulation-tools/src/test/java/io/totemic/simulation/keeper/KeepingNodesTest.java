@@ -180,7 +180,8 @@ final class KeepingNodesTest {
         start(cluster);
         cluster.runFor(A_WHILE);
         final ReplicatedMap<String, String> map = open(cluster, 1, IN_MEMORY);
-        cluster.runUntil(() -> NodeServices.of(cluster.totemic(2)).openStates().spares() == 1, SOON);
+        cluster.runUntil(
+                () -> NodeServices.of(cluster.totemic(2)).openStates().groups().size() == 1, SOON);
 
         map.close();
 
@@ -219,7 +220,7 @@ final class KeepingNodesTest {
     @SimulatedTest(seeds = 1)
     void shouldHoldOnlyAsManyClosedMapsAsItsBudgetAllows(final SimulatedCluster cluster) {
         cluster.start().awaitOneRing();
-        for (int number = 0; number < 20; number++) {
+        for (int number = 0; number < 27; number++) {
             final String name = "tenant " + number;
             final List<ReplicatedMap<String, String>> maps = IntStream.of(1, 2, 3)
                     .mapToObj(node -> ReplicatedMap.open(cluster.totemic(node), name, DURABLE))
@@ -228,17 +229,19 @@ final class KeepingNodesTest {
             maps.forEach(map -> cluster.await(map.closeAsync(), A_WHILE));
         }
         IntStream.of(1, 2, 3)
-                .forEach(node -> NodeServices.of(cluster.totemic(node)).budget().limitTo(4 << 20));
+                .forEach(node -> NodeServices.of(cluster.totemic(node)).budget().limitTo(1 << 20));
 
         cluster.coordinator(1);
         cluster.runFor(A_WHILE);
 
-        assertThat(NodeServices.of(cluster.totemic(1)).openStates().spares()).isEqualTo(16);
+        assertThat(NodeServices.of(cluster.totemic(1)).openStates().groups()).hasSize(24);
         assertThat(cluster.totemic(1).replicas().status())
                 .filteredOn(status -> status.reason().contains("totemic data destroy"))
                 .hasSize(4);
         assertThat(areAllReady(cluster)).isTrue();
-        cluster.await(open(cluster, 1, DURABLE).put("a", "first"), Duration.ofSeconds(29));
+        final var leftOut = ReplicatedMap.open(cluster.totemic(1), "tenant 9", DURABLE);
+        IntStream.of(2, 3).forEach(node -> ReplicatedMap.open(cluster.totemic(node), "tenant 9", DURABLE));
+        assertThat(cluster.await(leftOut.get("a"), Duration.ofSeconds(29))).isPresent();
     }
 
     @SimulatedTest(seeds = 1)

@@ -108,7 +108,7 @@ final class ThreeKeepersTest {
     void shouldRefuseWhatItCannotKeep(final SimulatedCluster cluster) {
         final KeptCluster kept = new KeptCluster(cluster, 1, 2, 3);
         cluster.kill(2, 3);
-        kept.budget(1, 16);
+        kept.budget(1, 8);
         final Keeper keeper = kept.keeper(1);
 
         assertThat(keeper.keep("orders"))
@@ -116,9 +116,12 @@ final class ThreeKeepersTest {
                 .asString()
                 .contains("totemic.map/", "totemic.queue/", "totemic.topic/", "totemic.locks/");
         assertThat(keeper.keep(MAP + "x".repeat(200))).get().asString().contains("too long");
-        IntStream.range(0, 128)
+        // Asking for a state makes the node list its files.
+        assertThat(keeper.keep(MAP + 0)).isEmpty();
+        cluster.runFor(SOON);
+        IntStream.range(1, 127)
                 .forEach(number -> assertThat(keeper.keep(MAP + number)).isEmpty());
-        assertThat(keeper.keep(MAP)).get().asString().contains("no more than 128");
+        assertThat(keeper.keep(MAP)).get().asString().contains("which is new", "larger heap");
         assertThat(keeper.keep(MAP + 0)).isEmpty();
         cluster.leave(1).runFor(SOON);
         assertThat(keeper.keep(MAP + 0)).get().asString().contains("has left");

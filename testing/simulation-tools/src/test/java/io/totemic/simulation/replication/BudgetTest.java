@@ -5,7 +5,6 @@
 package io.totemic.simulation.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.budget.BudgetUse;
 import io.totemic.lock.LockTable;
@@ -171,20 +170,6 @@ final class BudgetTest {
         cluster.runFor(SOON).await(inMemory.put(0, VALUE), SOON.multipliedBy(2));
 
         assertThat(hanging).isNotDone();
-    }
-
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void shouldRefuseToOpenMoreMapsThanTheBudgetHolds(final SimulatedCluster cluster) {
-        start(cluster, BUDGET);
-        final List<Runnable> open = IntStream.range(0, 256)
-                .mapToObj(i -> NodeServices.of(cluster.totemic(1)).registry().expect("state " + i))
-                .toList();
-
-        assertThatThrownBy(() -> open(cluster, 1, "one more"))
-                .hasMessageContaining("256 maps and lock tables are open");
-
-        open.get(0).run();
-        cluster.await(open(cluster, 1, "one more").put(0, VALUE), A_WHILE);
     }
 
     @SimulatedTest(seeds = 4)

@@ -9,12 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.totemic.TotemicNode;
 import io.totemic.client.TotemicClient;
-import io.totemic.clientprotocol.Answer;
-import io.totemic.clientprotocol.MapCall;
-import io.totemic.gateway.Gateway;
-import io.totemic.gateway.Rights;
-import io.totemic.keeper.Keeper;
-import io.totemic.lock.LeaderElection;
 import io.totemic.map.MapSettings;
 import io.totemic.map.MapStore;
 import io.totemic.map.ReplicatedMap;
@@ -36,7 +30,6 @@ import io.totemic.topic.TopicStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -190,21 +183,5 @@ final class SharedRoomTest {
         assertThat(List.of(map.put(1, VALUE), queue.put(VALUE), topic.publish("", VALUE)))
                 .allSatisfy(call -> assertThat(refusalOf(call)).contains("FULL", "its limit is"));
         assertThatThrownBy(() -> map.setLimitBytes(-1)).isInstanceOf(IllegalArgumentException.class);
-    }
-
-    @SimulatedTest(nodes = 1, seeds = 1)
-    void shouldCountElectionsApartFromMaps(final SimulatedCluster given) {
-        cluster = given.start().awaitOneRing();
-        final Gateway gateway = new Gateway(cluster.totemic(1), Optional.of(Keeper.start(cluster.totemic(1))::keep));
-        IntStream.range(0, 210).forEach(i -> LeaderElection.open(cluster.totemic(1), "tenant " + i));
-        assertThat(cluster.runFor(SOON).totemic(1).replicas().budget().usedBytes())
-                .isBetween(210L * 16_384, 210L * 20_000);
-        final IntFunction<Answer> create = i -> cluster.await(
-                        gateway.call(List.of(new MapCall.Count("map " + i, true, null, null)), Rights.ALL), A_WHILE)
-                .get(0);
-
-        assertThat(IntStream.range(0, 200).mapToObj(create)).noneMatch(Answer.NotDone.class::isInstance);
-
-        assertThat(create.apply(200).toString()).contains("has 200 maps open", "totemic data destroy");
     }
 }
