@@ -193,11 +193,11 @@ tests:
               summary: "b has had new rings again and again in the last ten minutes"
               description: "GET /cluster/history lists them with their cause."
 
-  - name: the same free space is enough for a small state, but not for a large one
+  - name: the same room on a disk is enough for a small state, but not for a large one
     interval: 1m
     input_series:
-      - {series: 'totemic_state_disk_free_bytes{instance="a"}', values: "200000000x3"}
-      - {series: 'totemic_state_disk_free_bytes{instance="b"}', values: "200000000x3"}
+      - {series: 'totemic_state_disk_room_bytes{instance="a"}', values: "20000000x3"}
+      - {series: 'totemic_state_disk_room_bytes{instance="b"}', values: "20000000x3"}
       - {series: 'totemic_state_budget_used_bytes{instance="a"}', values: "1000000x3"}
       - {series: 'totemic_state_budget_used_bytes{instance="b"}', values: "50000000x3"}
     alert_rule_test:

@@ -251,7 +251,7 @@ groups:
           description: "The log names them. Restart no node until the name server or the names are repaired."
 
       - alert: TotemicDiskNearlyFull
-        expr: totemic_state_disk_free_bytes < 4 * totemic_state_budget_used_bytes + 64 * 1024 * 1024
+        expr: 4 * totemic_state_disk_room_bytes < totemic_state_budget_used_bytes + 64 * 1024 * 1024
         for: 30s
         labels: {severity: warning}
         annotations:

@@ -359,8 +359,7 @@ final class ClientRoutes implements CallHandler, AutoCloseable {
         budget.onRefused("the answer to a client");
         return answer instanceof Answer.Written written
                 ? new Answer.Written(written.version(), false, null)
-                : Refusal.NODE_BUSY.because(
-                        ClientBudget.refusalOf("the answer"));
+                : Refusal.NODE_BUSY.because(ClientBudget.refusalOf("the answer"));
     }
 
     private static StatusCode statusOf(final Answer answer) {

@@ -23,6 +23,7 @@ public final class HostConditions {
     private volatile Optional<NextStart> nextStart = Optional.empty();
     private volatile Optional<ServedCertificate> certificate = Optional.empty();
     private volatile OptionalLong freeDiskBytes = OptionalLong.empty();
+    private volatile OptionalLong diskRoomBytes = OptionalLong.empty();
     private volatile boolean isWillKept;
     private volatile boolean areClientsRequired;
     private volatile String clientsProblem = "their sockets are not open yet";
@@ -75,13 +76,19 @@ public final class HostConditions {
     }
 
     /** The file system of the state directory was looked at. */
-    public void onDisk(final long freeBytes) {
+    public void onDisk(final long freeBytes, final long roomBytes) {
+        diskRoomBytes = OptionalLong.of(roomBytes);
         freeDiskBytes = OptionalLong.of(freeBytes);
     }
 
     /** How much the node can still store in its state directory; empty before the first look. */
     public OptionalLong freeDiskBytes() {
         return freeDiskBytes;
+    }
+
+    /** By how much the durable states may grow before that disk is full; empty before the first look. */
+    public OptionalLong diskRoomBytes() {
+        return diskRoomBytes;
     }
 
     /** Sets the limit of {@link #clients()}; called before any client is served. */

@@ -15,7 +15,7 @@ public final class Account implements AutoCloseable {
     private final String group;
     private volatile boolean isDurable;
     private final int windowBytes;
-    private final Runnable onTailTooLong;
+    private final Runnable wake;
     private final Shares.Share tail;
     private final Alarm alarm = new Alarm();
     private final AtomicBoolean isTailRequested = new AtomicBoolean();
@@ -28,13 +28,13 @@ public final class Account implements AutoCloseable {
             final String group,
             final boolean isDurable,
             final int windowBytes,
-            final Runnable onTailTooLong) {
+            final Runnable wake) {
         this.isDurable = isDurable;
         this.budget = budget;
         this.group = group;
         this.windowBytes = windowBytes;
-        this.onTailTooLong = onTailTooLong;
-        tail = budget.tails().open(this::askToTrimTail);
+        this.wake = wake;
+        tail = budget.tails().open(this::wake);
     }
 
     String group() {
@@ -65,9 +65,9 @@ public final class Account implements AutoCloseable {
         return new StateUse(group, budget.titleOf(group), footprint, refusals);
     }
 
-    void askToTrimTail() {
+    void wake() {
         if (!isTailRequested.getAndSet(true)) {
-            onTailTooLong.run();
+            wake.run();
         }
     }
 
@@ -101,7 +101,15 @@ public final class Account implements AutoCloseable {
 
     /** The replica of a keeper has learnt whether it stores its state. */
     public void onDurability(final boolean isStored) {
-        isDurable = isStored;
+        if (isStored != isDurable && !isClosed) {
+            isDurable = isStored;
+            budget.onDurability(this);
+        }
+    }
+
+    /** Whether the disk of this node is nearly full, so that files must not keep much waste. */
+    public boolean isDiskShort() {
+        return budget.isDiskShort();
     }
 
     /** The log tail has this length. Returns the length that it may have. */

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 /**
  * The memory that all clients of a node, C programs and HTTP, may make it hold together.
  *
- * <p>It is a {@link Pool}, whose users are the kinds of {@link Use}. The small requests of each kind are a user of their
- * own, so that a modest client works beside greedy ones. Events arrive whether there is room or not; whoever holds them
- * slows their senders down. Safe from any thread.
+ * <p>It is a {@link Pool}, whose users are the kinds of {@link Use}. The small requests of each kind are a user of
+ * their own, so that a modest client works beside greedy ones. Events arrive whether there is room or not; whoever
+ * holds them slows their senders down. Safe from any thread.
  */
 @InternalApi
 public final class ClientBudget {

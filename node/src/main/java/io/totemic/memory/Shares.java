@@ -10,6 +10,7 @@ import io.totemic.memory.core.Weight;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Keeps the books of a {@link Pool} whose users take first, and give back what is too much. Safe from any thread. */
 @InternalApi
@@ -32,7 +33,7 @@ public final class Shares {
         public void set(final long nowBytes) {
             if (nowBytes != bytes) {
                 change(() -> {
-                    totalBytes += nowBytes - bytes;
+                    totalBytes.addAndGet(nowBytes - bytes);
                     bytes = nowBytes;
                     largestBytes = Math.max(largestBytes, nowBytes);
                     if (nowBytes == 0) {
@@ -46,7 +47,7 @@ public final class Shares {
 
         /** What this user may hold while the others stay as they are. */
         public long mostBytes() {
-            return pool.shareOf(weight, totalBytes - bytes);
+            return pool.shareOf(weight, totalBytes() - bytes);
         }
 
         public boolean isTooLarge() {
@@ -57,7 +58,7 @@ public final class Shares {
     private final Weight weight;
     private final Set<Share> holders = new LinkedHashSet<>();
     private volatile Pool pool;
-    private volatile long totalBytes;
+    private final AtomicLong totalBytes = new AtomicLong();
 
     /** No user holds more, except those that have been asked to give back. */
     private long largestBytes;
@@ -79,7 +80,7 @@ public final class Shares {
 
     /** What all users hold. */
     public long totalBytes() {
-        return totalBytes;
+        return totalBytes.get();
     }
 
     void resize(final long sizeBytes) {
@@ -90,11 +91,14 @@ public final class Shares {
         final List<Share> tooLarge;
         synchronized (this) {
             change.run();
-            if (largestBytes == 0 || pool.admits(weight, totalBytes - TOLERANCE_BYTES, largestBytes, 0)
-                    || totalBytes <= TOLERANCE_BYTES) {
+            if (largestBytes == 0
+                    || pool.admits(weight, totalBytes() - TOLERANCE_BYTES, largestBytes, 0)
+                    || totalBytes() <= TOLERANCE_BYTES) {
                 return;
             }
-            tooLarge = holders.stream().filter(each -> each.bytes > each.mostBytes()).toList();
+            tooLarge = holders.stream()
+                    .filter(each -> each.bytes > each.mostBytes())
+                    .toList();
             largestBytes = holders.stream()
                     .filter(each -> each.bytes <= each.mostBytes())
                     .mapToLong(each -> each.bytes)

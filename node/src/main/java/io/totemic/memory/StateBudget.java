@@ -31,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -65,6 +66,9 @@ public final class StateBudget {
     private static final int NAMED_STATES = 3;
     private static final long MEBIBYTE = 1024 * 1024;
     private static final long BYTES_MIN = MEBIBYTE;
+    /** Full disks with little data must not slow down the states in memory. */
+    private static final long DISK_WINDOW_BASE_BYTES = 8 * MEBIBYTE;
+
     private static final long WINDOW_MIN_BYTES = 128 * 1024;
 
     /** The refusals of one state. */
@@ -78,6 +82,7 @@ public final class StateBudget {
     private final AtomicBoolean isReadingBegun = new AtomicBoolean();
     private final CompletableFuture<Void> storedSizesRead = new CompletableFuture<>();
     private final Ledger ledger = new Ledger(UNLIMITED);
+    private final DiskBudget disk = new DiskBudget(ledger);
     private final Set<Account> accounts = new LinkedHashSet<>();
     private final Map<String, Refusals> refusalsByGroup = new HashMap<>();
     private final Map<String, Long> smallBytesByGroup = new HashMap<>();
@@ -189,9 +194,11 @@ public final class StateBudget {
 
     /** The use of the budget now. */
     public synchronized BudgetUse use() {
-        final List<String> largest = ledger.largest(NAMED_STATES, Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100)).stream()
-                .map(group -> Shown.text(titles.apply(group)) + " (" + Fill.of(ledger.bytesOfState(group)) + ")")
-                .collect(Collectors.toCollection(ArrayList::new));
+        final List<String> largest =
+                ledger.largest(NAMED_STATES, Math.max(2 * REPLICA_BYTES, ledger.usedBytes() / 100)).stream()
+                        .map(group ->
+                                Shown.text(titles.apply(group)) + " (" + Fill.of(ledger.bytesOfState(group)) + ")")
+                        .collect(Collectors.toCollection(ArrayList::new));
         if (emptyBytes > ledger.limitBytes() / 4) {
             largest.add(accounts.size() + " open states, without their content (" + Fill.of(emptyBytes) + ")");
         }
@@ -211,8 +218,14 @@ public final class StateBudget {
 
     // For the clients of a state.
 
-    /** The memory that this state may need while the others stay as they are. Small states have a reserve. */
+    /** The memory that this state may need while the others stay as they are. A durable one must fit the disks too. */
     public synchronized long roomFor(final String group) {
+        final long inMemory = roomInMemoryFor(group);
+        return disk.limits(group, inMemory) ? disk.roomFor(group) : inMemory;
+    }
+
+    /** Small states have a reserve. */
+    private long roomInMemoryFor(final String group) {
         final long room = ledger.roomFor(group) - REPLICA_BYTES;
         final long ownSmallBytes = smallBytesByGroup.getOrDefault(group, 0L);
         return Math.max(room, reserve().shareOf(Weight.SMALL_STATE, smallBytes - ownSmallBytes));
@@ -229,7 +242,9 @@ public final class StateBudget {
     }
 
     private void countSmall(final String group, final Footprint size, final int sign) {
-        if (size.heapBytes() > 0 && size.heapBytes() <= smallMaxBytes() && !size.whenFull().hasReserve()) {
+        if (size.heapBytes() > 0
+                && size.heapBytes() <= smallMaxBytes()
+                && !size.whenFull().hasReserve()) {
             smallBytes += sign * size.heapBytes();
             smallBytesByGroup.merge(group, sign * size.heapBytes(), (had, more) -> had + more == 0 ? null : had + more);
         }
@@ -237,7 +252,8 @@ public final class StateBudget {
 
     /** Whether lock tables may grow. They always get their reserve, so that full maps do not stop elections. */
     public synchronized boolean hasRoomForLocks(final long bytes) {
-        return ledger.usedBytes() + bytes <= ledger.limitBytes() || lockBytes + bytes <= reserve().size();
+        return ledger.usedBytes() + bytes <= ledger.limitBytes()
+                || lockBytes + bytes <= reserve().size();
     }
 
     /** The same, if each node has as many requests for locks under way as this one. */
@@ -261,12 +277,14 @@ public final class StateBudget {
 
     /** Counts a call that was refused for the budget, and returns what its caller is told. */
     public String onBudgetFull(final String group) {
-        final String reason = use().refusal();
+        final String reason;
         final Runnable log;
         synchronized (this) {
+            final boolean isForDisks = disk.limits(group, roomInMemoryFor(group));
+            reason = isForDisks ? disk.refusal() : use().refusal();
             count(group);
             refusals++;
-            log = alarm.onRefusal(titleOf(group), reason);
+            log = isForDisks ? disk.onRefusal(titleOf(group), reason) : alarm.onRefusal(titleOf(group), reason);
         }
         log.run();
         return reason;
@@ -288,7 +306,8 @@ public final class StateBudget {
     public synchronized Optional<String> refusalToOpen(final String group, final long alikeBytes, final long allBytes) {
         final long bytes = emptyBytesOf(group);
         final long usedBytes = ledger.usedBytes() + Math.max(0, allBytes - emptyBytes);
-        return usedBytes + bytes <= limitBytes || alikeBytes + bytes <= reserve().size()
+        return usedBytes + bytes <= limitBytes
+                        || alikeBytes + bytes <= reserve().size()
                 ? Optional.empty()
                 : Optional.of("the budget for replicated state has no room for " + Shown.text(titleOf(group))
                         + ", which is new and needs " + Fill.of(bytes) + ". All states together use "
@@ -333,6 +352,38 @@ public final class StateBudget {
         return sendWindowBytes;
     }
 
+    // For the disks.
+
+    /** The disk of this node has room for so much more data; negative if it has too much. */
+    public void onDisk(final long roomBytes) {
+        final AtomicReference<Runnable> afterwards = new AtomicReference<>();
+        change(_ -> afterwards.set(disk.onLook(roomBytes)));
+        afterwards.get().run();
+    }
+
+    /** What the durable states on this node need. */
+    public synchronized long durableBytes() {
+        return disk.durableBytes();
+    }
+
+    /** One sentence for each member whose disk is nearly full. */
+    public synchronized List<String> diskWarnings() {
+        return disk.warnings();
+    }
+
+    /** Why the disks have no room for another durable state; empty if they have. */
+    public synchronized Optional<String> refusalOfDisks() {
+        return disk.roomBytes() < REPLICA_BYTES ? Optional.of(disk.refusal()) : Optional.empty();
+    }
+
+    boolean isDiskShort() {
+        return disk.isShort();
+    }
+
+    void onDurability(final Account account) {
+        change(_ -> disk.onDurability(account, account.isDurable()));
+    }
+
     // For keepers.
 
     /** Takes part in the exchange even without a replica, to learn the size of a state before it is opened. */
@@ -350,12 +401,12 @@ public final class StateBudget {
     /** Why this node has no room for a state of other members beside those that it holds; empty if it has. */
     public synchronized Optional<String> refusalToHold(final String group, final Set<String> held) {
         final long bytes = ledger.bytesOfState(group);
-        if (ledger.usedBytes() <= ledger.ownBudget()) {
+        if (bytes <= REPLICA_BYTES || ledger.usedBytes() <= ledger.ownBudget()) {
             return Optional.empty();
         }
         final long heldBytes = held.stream().mapToLong(ledger::bytesOfState).sum();
         // A full cluster is somewhat above its budget, and its keepers must still be able to restart.
-        return bytes <= REPLICA_BYTES || bytes + heldBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
+        return bytes + heldBytes <= ledger.ownBudget() + ledger.ownBudget() / 2
                 ? Optional.empty()
                 : Optional.of("it needs " + Fill.of(bytes) + ", and other states take " + Fill.of(heldBytes)
                         + " of this keeper's budget of " + Fill.of(ledger.ownBudget())
@@ -387,18 +438,18 @@ public final class StateBudget {
     /**
      * Adds a replica. The more there are, the smaller is its window, so that all windows together stay small.
      *
-     * @param onTailTooLong runs on any thread when the replica must call {@link Account#allowTail}
+     * @param wake runs on any thread when the replica must call {@link Account#allowTail}, and look at its file
      */
-    public Account open(
-            final String group, final boolean isDurable, final int windowBytes, final Runnable onTailTooLong) {
+    public Account open(final String group, final boolean isDurable, final int windowBytes, final Runnable wake) {
         final long regionBytes = regionBytes();
         final Account account;
         synchronized (this) {
             ledger.onOwnRegions(regionBytes);
             final long share =
                     Math.max(WINDOW_MIN_BYTES, HeapShares.windows(ledger.ownBudget()) / (accounts.size() + 1));
-            account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), onTailTooLong);
+            account = new Account(this, group, isDurable, (int) Math.min(windowBytes, share), wake);
             accounts.add(account);
+            disk.onDurability(account, isDurable);
             emptyBytes += emptyBytesOf(group);
         }
         change(changed -> changed.onReplica(group, emptyBytesOf(group), 0));
@@ -434,6 +485,7 @@ public final class StateBudget {
             final Footprint before = account.replace(now);
             countSmall(group, before, -1);
             countSmall(group, now, 1);
+            disk.onGrown(account, now.heapBytes() - before.heapBytes());
             lockBytes += lockBytesOf(now) - lockBytesOf(before);
             unreviewedBytes += Math.abs(now.heapBytes() - before.heapBytes());
             isReviewDue |= moreServing != 0 && now.heapBytes() > limitBytes / REVIEW_STEPS;
@@ -462,6 +514,7 @@ public final class StateBudget {
     void onClosed(final Account account, final boolean wasServing, final long storedBytes) {
         change(changed -> {
             accounts.remove(account);
+            disk.onDurability(account, false);
             emptyBytes -= emptyBytesOf(account.group());
             isReviewDue |= account.footprint().heapBytes() > limitBytes / REVIEW_STEPS;
             countSmall(account.group(), account.footprint(), -1);
@@ -527,8 +580,10 @@ public final class StateBudget {
             }
             // A node that lags behind has not counted about as much again as is under way. So all nodes together send
             // only half of what is free, and a sixteenth for the writes that need no room.
-            final long freeBytes = Math.max(0, limitBytes - ledger.usedBytes());
-            sendWindowBytes = (Math.min(freeBytes / 2, limitBytes / 4) + limitBytes / 16) / ledger.writers();
+            final long mostBytes = Math.min(
+                    limitBytes, Math.max(DISK_WINDOW_BASE_BYTES, ledger.disks().limitBytes()));
+            final long freeBytes = Math.max(0, mostBytes - ledger.usedBytes());
+            sendWindowBytes = (Math.min(freeBytes / 2, mostBytes / 4) + mostBytes / 16) / ledger.writers();
             log = alarm.isDue(ledger.usedBytes(), limitBytes)
                     ? alarm.onFill(use().warning(), use().describe())
                     : Alarm.SILENCE;

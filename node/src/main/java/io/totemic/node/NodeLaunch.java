@@ -22,6 +22,7 @@ import io.totemic.settings.ClaimedLevel;
 import io.totemic.settings.LinkSettings;
 import io.totemic.settings.NodeSettings;
 import io.totemic.spi.NodeResources;
+import io.totemic.storage.DiskWatch;
 import io.totemic.storage.StateDirectory;
 import io.totemic.storage.StoredState;
 import io.totemic.threads.ThreadShortage;
@@ -30,7 +31,6 @@ import io.totemic.totem.link.Links;
 import io.totemic.totem.link.Transport;
 import io.totemic.totem.loop.RingLoop;
 import io.totemic.totem.loop.RingLoopDispatcher;
-import java.io.File;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -57,7 +57,7 @@ record NodeLaunch(
         NodeJournal journal,
         Executor callbacks) {
     private static final Logger TOTEM = NodeLoggers.get("totemic.TOTEM");
-    private static final Duration DISK_LOOKS_APART = Duration.ofSeconds(10);
+    private static final Duration DISK_LOOKS_APART = Duration.ofSeconds(1);
 
     /** Blocks. */
     void open(final TotemicSettings totemic, final Instrumentation instrumentation, final Executor blocking) {
@@ -101,7 +101,6 @@ record NodeLaunch(
         final Props onLoop = OwnProps.on(RingLoopDispatcher.PATH);
         loop.execute(() -> loop.idle(config.transport().idleStrategy()));
         watchHost(transport);
-        watchDisk(stateDirectory.toFile(), blocking);
         final NodeRuntime runtime = new NodeRuntime(
                 loop,
                 transport,
@@ -132,15 +131,10 @@ record NodeLaunch(
                 NodeGuardian.create(settings, runtime, protocolActors, terminated), "totemic-node", onLoop);
     }
 
-    /** Files grow in large steps, so a disk can be full for a long time before a write fails. */
-    private void watchDisk(final File directory, final Executor blocking) {
-        final Runnable look = () -> {
-            if (directory.getTotalSpace() > 0) {
-                journal.host().onDisk(directory.getUsableSpace());
-            }
-        };
+    private void watchDisk(final DiskWatch watch, final Executor blocking) {
         final Cancellable looks = system.scheduler()
-                .scheduleWithFixedDelay(Duration.ZERO, DISK_LOOKS_APART, look, ExecutionContext.fromExecutor(blocking));
+                .scheduleWithFixedDelay(
+                        Duration.ZERO, DISK_LOOKS_APART, watch::look, ExecutionContext.fromExecutor(blocking));
         final CompletionStage<Done> ended = terminated;
         ended.whenComplete((done, failure) -> looks.cancel());
     }
@@ -154,6 +148,7 @@ record NodeLaunch(
             ended.whenComplete((done, failure) -> directory.close());
             system.classicSystem().registerOnTermination(directory::close);
             resources.open(config, directory, blocking, journal.host().service()::onSync);
+            watchDisk(directory.watch(resources.budget(), journal.host()::onDisk), blocking);
             return directory.stored();
         } catch (final RuntimeException unusable) {
             links.close();

@@ -83,7 +83,7 @@ public final class NewStates {
     }
 
     /** A keeper has a note of what it follows, so a state that another node has admitted is never refused here. */
-    private boolean mayExist(final String group) {
+    public synchronized boolean mayExist(final String group) {
         final Set<String> names = filesAtStart;
         return names == null
                 || holdsByGroup.containsKey(group)

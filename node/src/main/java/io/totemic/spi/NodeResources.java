@@ -170,7 +170,7 @@ public final class NodeResources implements Replicas.Source {
                 .orElse(replica.content());
     }
 
-    /** What the types have to say about the states that serve on this node. */
+    /** What operators must know about the disks, and about the states that serve on this node. */
     public List<StateType.Warning> warnings() {
         return warnings(group -> true);
     }
@@ -178,6 +178,7 @@ public final class NodeResources implements Replicas.Source {
     /** The same about some groups only. */
     public List<StateType.Warning> warnings(final Predicate<String> groups) {
         final List<StateType.Warning> all = new ArrayList<>();
+        budget.diskWarnings().forEach(sentence -> all.add(new StateType.Warning(sentence, true)));
         for (final ReplicaRegistry.Inspection replica : registry.inspect()) {
             final String group = replica.status().group();
             if (groups.test(group)

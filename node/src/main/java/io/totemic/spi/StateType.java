@@ -26,7 +26,7 @@ public interface StateType {
      */
     record Metric(String name, boolean isCounter, String help, String... counts) {}
 
-    /** A sentence for operators. One that says that work has stopped also lowers the level of the status. */
+    /** A sentence for operators. If work has stopped or soon will, it also lowers the level of the status. */
     record Warning(String sentence, boolean stopsWork) {}
 
     /** How the states are named that keepers hold and clients call. */

@@ -48,6 +48,11 @@ public record NodeFolder(Path directory, NodeId node) {
         return directory.resolve("replicas_" + node);
     }
 
+    /** The file that holds space for the others; see {@link DiskReserve}. */
+    Path reserve() {
+        return directory.resolve("reserve_" + node);
+    }
+
     /** The files of the durable states. */
     public List<Path> stateFiles() throws IOException {
         return list(replicas()).stream()

@@ -77,7 +77,7 @@ public final class RecordFile {
     /** Of a file that is written in order to replace another. */
     static final String NEXT_ENDING = ".next";
 
-    /** The file grows by zeros in these steps. A sync within them need not wait for the file system's journal. */
+    /** A file grows by zeros in steps of up to this. A sync within them need not wait for the file system's journal. */
     private static final int GROWTH_BYTES = 64 * 1024;
 
     private static final int AHEAD_MAX_BYTES = 1024 * 1024;
@@ -247,7 +247,7 @@ public final class RecordFile {
         // In advance, so that the next record of this length needs no second sync.
         final long aheadBytes = Math.min(length, AHEAD_MAX_BYTES);
         if (neededBytes + 2 * aheadBytes > sizeBytes) {
-            growTo(neededBytes + 2 * aheadBytes + GROWTH_BYTES);
+            growTo(neededBytes + 2 * aheadBytes + Math.min(GROWTH_BYTES, 2 * neededBytes));
         }
         file.sync();
         // Shows that the record was complete, should it be damaged later. Within one sector, which no disk tears.

@@ -8,6 +8,7 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.log.NodeLoggers;
 import io.totemic.memory.StoredSizes;
 import io.totemic.memory.core.Announcement;
+import io.totemic.memory.core.DiskLimits;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedMap;
@@ -88,7 +89,7 @@ public final class SizesFile implements StoredSizes {
         if (sizes.isEmpty()) {
             file.delete();
         } else {
-            file.replace(List.of(new Announcement(new TreeMap<>(), sizes, 0).encode()));
+            file.replace(List.of(new Announcement(new TreeMap<>(), sizes, 0, DiskLimits.NONE).encode()));
         }
         return null;
     }

@@ -11,9 +11,11 @@ import io.totemic.log.NodeLoggers;
 import io.totemic.membership.FileRingIdStore;
 import io.totemic.membership.StateFiles;
 import io.totemic.membership.WriteExecutors;
+import io.totemic.memory.StateBudget;
 import io.totemic.protocol.NodeId;
 import io.totemic.protocol.NodeSet;
 import io.totemic.quorum.RosterFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
@@ -53,6 +56,7 @@ public final class StateDirectory implements AutoCloseable {
     private final NodeFolder own;
     private final StateLock lock;
     private final List<Path> strays = new ArrayList<>();
+    private final DiskReserve reserve;
     private final FilesWithOneOpen stateFiles;
     private final StoredState stored;
     private volatile boolean isClosed;
@@ -75,7 +79,10 @@ public final class StateDirectory implements AutoCloseable {
             strays.addAll(other.stateFiles());
         }
         Files.deleteIfExists(own.offer());
-        final StateFiles plain = StateFiles.in(own.directory());
+        reserve = new DiskReserve(
+                new FileDisk(own.directory(), blocking),
+                own.reserve().getFileName().toString());
+        final StateFiles plain = new CoveredFiles(StateFiles.in(own.directory()), reserve);
         // A node that cannot store its ring id is excluded.
         stateFiles = new FilesWithOneOpen(
                 plain, FileRingIdStore.fileOf(plain, own.node()).name());
@@ -83,7 +90,7 @@ public final class StateDirectory implements AutoCloseable {
                 stateFiles,
                 config,
                 own.node(),
-                new FileDisk(own.replicas(), blocking),
+                new CoveredDisk(new FileDisk(own.replicas(), blocking), reserve),
                 WriteExecutors.of(blocking, () -> isClosed),
                 StateDirectory::timeOfDayMs);
         new FileRingIdStore(stateFiles, own.node(), blocking, StateDirectory::timeOfDayMs).requireWritable();
@@ -212,7 +219,19 @@ public final class StateDirectory implements AutoCloseable {
         mounted = files;
         files.noteStrays(strays);
         files.awaitStampOf(stored.rosters());
-        files.mount(new FileDisk(own.replicas(), blocking, onSync));
+        files.mount(new CoveredDisk(new FileDisk(own.replicas(), blocking, onSync), reserve));
+    }
+
+    /** What watches the disk for this budget. */
+    public DiskWatch watch(final StateBudget budget, final DiskWatch.Listener listener) {
+        final File directory = own.directory().toFile();
+        return new DiskWatch(
+                reserve,
+                () -> directory.getTotalSpace() > 0
+                        ? OptionalLong.of(directory.getUsableSpace())
+                        : OptionalLong.empty(),
+                budget,
+                listener);
     }
 
     @Override
@@ -222,6 +241,7 @@ public final class StateDirectory implements AutoCloseable {
             mounted.abandon();
         }
         stateFiles.close();
+        reserve.close();
         lock.close();
     }
 

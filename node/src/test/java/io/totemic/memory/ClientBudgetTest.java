@@ -38,8 +38,8 @@ final class ClientBudgetTest {
     void shouldStopMessagesEarlyWhileEventsWait() {
         budget.open(Use.EVENTS).take(14 * MIB);
 
-        assertThat(budget.open(Use.MESSAGES).tryTake(1)).isFalse();
-        assertThat(budget.open(Use.HTTP).tryTake(1)).isTrue();
+        assertThat(budget.open(Use.MESSAGES).tryTake(4 * MIB)).isFalse();
+        assertThat(budget.open(Use.HTTP).tryTake(9 * MIB)).isTrue();
     }
 
     @Test

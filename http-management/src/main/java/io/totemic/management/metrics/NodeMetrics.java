@@ -300,8 +300,13 @@ public final class NodeMetrics {
         final OptionalLong free = sources.host().freeDiskBytes();
         families.gauge(
                 "state_disk_free_bytes",
-                "Free space in the file system of the state directory, measured every 10 s.",
+                "Free space in the file system of the state directory, measured every second.",
                 free.isPresent() ? Map.of(Labels.EMPTY, (double) free.getAsLong()) : Map.of());
+        final OptionalLong room = sources.host().diskRoomBytes();
+        families.gauge(
+                "state_disk_room_bytes",
+                "By how much the durable states may grow before that disk is full; negative if it is over full.",
+                room.isPresent() ? Map.of(Labels.EMPTY, (double) room.getAsLong()) : Map.of());
     }
 
     private static int isOne(final boolean condition) {

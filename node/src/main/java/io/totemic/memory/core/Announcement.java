@@ -19,13 +19,16 @@ import java.util.TreeMap;
  * number of budgets u16, and for each: node i32, bytes i64
  * number of states u16, and for each: length of its group's name u8, the name in UTF-8, bytes i64
  * size of the regions of its heap i64, which may be missing
+ * limit of its disk i64, which is missing if it has none
  * </pre>
  *
  * @param budgets the budget of the sender, and those that it has heard of
  * @param states the bytes that the large states on the sender need, by their groups
  * @param regionBytes see {@link Padding#bytes}
+ * @param diskLimitBytes see {@link DiskLimits}
  */
-public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Long> states, long regionBytes) {
+public record Announcement(
+        SortedMap<NodeId, Long> budgets, SortedMap<String, Long> states, long regionBytes, long diskLimitBytes) {
     /** No list is longer. */
     public static final int ENTRIES_MAX = 1_024;
 
@@ -43,7 +46,7 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
                 + budgets.size() * (Integer.BYTES + Long.BYTES)
                 + states.size() * (1 + Long.BYTES)
                 + namesLength
-                + Long.BYTES);
+                + (diskLimitBytes == DiskLimits.NONE ? 1 : 2) * Long.BYTES);
         buffer.putChar((char) budgets.size());
         budgets.forEach((node, bytes) -> buffer.putInt(node.value()).putLong(bytes));
         buffer.putChar((char) states.size());
@@ -51,7 +54,8 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
             final byte[] name = group.getBytes(StandardCharsets.UTF_8);
             buffer.put((byte) name.length).put(name).putLong(bytes);
         });
-        return buffer.putLong(regionBytes).array();
+        buffer.putLong(regionBytes);
+        return (buffer.hasRemaining() ? buffer.putLong(diskLimitBytes) : buffer).array();
     }
 
     /** Empty unless the bytes are an announcement. */
@@ -72,7 +76,9 @@ public record Announcement(SortedMap<NodeId, Long> budgets, SortedMap<String, Lo
                 states.put(group, within(buffer.getLong(), 0, BYTES_MAX));
             }
             final long regionBytes = buffer.hasRemaining() ? within(buffer.getLong(), 0, BYTES_MAX) : 0;
-            return Optional.of(new Announcement(budgets, states, regionBytes));
+            final long diskLimitBytes =
+                    buffer.hasRemaining() ? within(buffer.getLong(), 0, BYTES_MAX) : DiskLimits.NONE;
+            return Optional.of(new Announcement(budgets, states, regionBytes, diskLimitBytes));
         } catch (final BufferUnderflowException | IllegalArgumentException e) {
             return Optional.empty();
         }

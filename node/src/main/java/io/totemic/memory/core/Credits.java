@@ -39,7 +39,9 @@ public final class Credits<T> {
         final long own = underWay.getOrDefault(sender, 0L);
         final boolean isItsTurn = granted.containsKey(sender);
         final boolean isAllowed = own > 0
-                ? line.isEmpty() && !stuck.contains(sender) && new Pool(windowBytes).admits(Weight.SENDER, bytes, own, wanted)
+                ? line.isEmpty()
+                        && !stuck.contains(sender)
+                        && new Pool(windowBytes).admits(Weight.SENDER, bytes, own, wanted)
                 : isItsTurn || wanted <= SMALL_BYTES || (line.isEmpty() && bytes < windowBytes);
         if (isAllowed) {
             withdraw(sender);

@@ -53,6 +53,7 @@ public final class Ledger {
 
     private final Map<NodeId, SortedMap<String, Long>> heard = new HashMap<>();
     private final Map<NodeId, Long> otherRegions = new HashMap<>();
+    private final DiskLimits disks = new DiskLimits();
     private long ownRegionBytes;
     private long ownBudget;
     private long limitBytes;
@@ -87,6 +88,15 @@ public final class Ledger {
     /** The memory that this padding takes on the member where it takes most. */
     public long bytesOf(final Padding padding) {
         return otherRegions.values().stream().map(padding::bytes).reduce(padding.bytes(ownRegionBytes), Math::max);
+    }
+
+    /** Empty until this node is a member. */
+    public Optional<NodeId> self() {
+        return Optional.ofNullable(self);
+    }
+
+    public DiskLimits disks() {
+        return disks;
     }
 
     /** The budget of this node. */
@@ -225,13 +235,15 @@ public final class Ledger {
             }
         });
         otherRegions.put(sender, announcement.regionBytes());
+        disks.onAnnouncement(sender, announcement.diskLimitBytes());
         onStatesOf(sender, announcement.states());
         updateLimit();
     }
 
     /** Whether {@link #announce} has news for the other members. */
     public boolean isAnnouncementDue() {
-        return self != null && (isAnnouncementOwed || unannouncedBytes > limitBytes / STEPS);
+        return self != null
+                && (isAnnouncementOwed || unannouncedBytes > limitBytes / STEPS || disks.isAnnouncementDue(usedBytes));
     }
 
     /** The figures of this node, which count as sent from now on. */
@@ -254,7 +266,7 @@ public final class Ledger {
             putBack(group, row);
         }
         isAnnouncementOwed = false;
-        return new Announcement(budgets, states, ownRegionBytes);
+        return new Announcement(budgets, states, ownRegionBytes, disks.announce());
     }
 
     private void onStatesOf(final NodeId node, final SortedMap<String, Long> states) {
@@ -279,6 +291,7 @@ public final class Ledger {
 
     private void updateLimit() {
         otherBudgets.keySet().removeIf(node -> !roster.isEmpty() && !roster.contains(node) && !members.contains(node));
+        disks.onNodes(members, otherBudgets::containsKey);
         limitBytes = otherBudgets.values().stream().reduce(ownBudget, Math::min);
     }
 

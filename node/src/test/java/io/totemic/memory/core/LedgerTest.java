@@ -27,7 +27,10 @@ final class LedgerTest {
 
     private void hear(final NodeId sender, final Map<NodeId, Long> budgets, final Map<String, Long> states) {
         final byte[] message = new Announcement(
-                        new TreeMap<>(budgets), new TreeMap<>(states), sender.equals(THREE) ? 1 << 20 : 0)
+                        new TreeMap<>(budgets),
+                        new TreeMap<>(states),
+                        sender.equals(THREE) ? 1 << 20 : 0,
+                        DiskLimits.NONE)
                 .encode();
         ledger.onAnnouncement(sender, Announcement.decode(message).orElseThrow());
     }

@@ -214,7 +214,8 @@ final class ClientSession {
                     + " watches: watch a prefix instead of its keys");
         }
         if (!allWatches.add(watch)) {
-            return Refusal.TOO_MANY_WATCHES.because("the node has no room for another watch of its clients: watch a prefix instead of its keys, or add a node");
+            return Refusal.TOO_MANY_WATCHES.because("the node has no room for another watch of its clients:"
+                    + " watch a prefix instead of its keys, or add a node");
         }
         watches.put(watch.id(), watch);
         quietTimes.add(watch);

@@ -80,20 +80,27 @@ final class Sessions {
 
     /** Why the clients of this node cannot request so many more locks; empty if they can. */
     Optional<Answer> refusalOfLocks(final Rights rights, final int more) {
-        return Pool.giving(Weight.TENANT, LOCKS_MAX).admits(Weight.TENANT,
-                        byId.values().stream().mapToLong(ClientSession::locks).sum(),
-                        sessionsOf(rights).mapToLong(ClientSession::locks).sum(),
-                        more)
+        return Pool.giving(Weight.TENANT, LOCKS_MAX)
+                        .admits(
+                                Weight.TENANT,
+                                byId.values().stream()
+                                        .mapToLong(ClientSession::locks)
+                                        .sum(),
+                                sessionsOf(rights)
+                                        .mapToLong(ClientSession::locks)
+                                        .sum(),
+                                more)
                 ? Optional.empty()
-                : Optional.of(Refusal.TOO_MANY_LOCKS.because(
-                        "the clients of one node can hold or request at most " + LOCKS_MAX + " locks: release some, or add a node"));
+                : Optional.of(Refusal.TOO_MANY_LOCKS.because("the clients of one node can hold or request at most "
+                        + LOCKS_MAX + " locks: release some, or add a node"));
     }
 
     Optional<Answer> refusalOfSession(final Rights rights) {
         final long own = sessionsOf(rights).count();
         if (!door.isCrowded.getAsBoolean()) {
             uncrowdedSessions = byId.size();
-        } else if (!Pool.giving(Weight.TENANT, Math.min(uncrowdedSessions, byId.size())).admits(Weight.TENANT, byId.size(), own, 1)) {
+        } else if (!Pool.giving(Weight.TENANT, Math.min(uncrowdedSessions, byId.size()))
+                .admits(Weight.TENANT, byId.size(), own, 1)) {
             return Optional.of(Refusal.TOO_MANY_SESSIONS.because("the node has " + byId.size()
                     + " clients, and no room for the connections of another: give it more heap, or add a node"));
         }

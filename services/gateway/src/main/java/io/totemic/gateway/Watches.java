@@ -67,7 +67,10 @@ final class Watches {
     /** Returns false if there is no room. */
     boolean add(final Watch watch) {
         if (!BYTES.admits(
-                Weight.TENANT, bytes, bytesByTenant.getOrDefault(watch.session.ofTypes.tenant(), 0L), watch.key.length())) {
+                Weight.TENANT,
+                bytes,
+                bytesByTenant.getOrDefault(watch.session.ofTypes.tenant(), 0L),
+                watch.key.length())) {
             return false;
         }
         count(watch, 1);

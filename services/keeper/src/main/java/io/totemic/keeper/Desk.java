@@ -72,7 +72,9 @@ final class Desk {
         } catch (final IllegalArgumentException wrong) {
             return Optional.of(wrong.getMessage());
         }
-        return Optional.ofNullable(refusals.get(group));
+        final boolean needsFile = type.holdsData() && !requests.contains(group) && !newStates.mayExist(group);
+        return Optional.ofNullable(refusals.get(group))
+                .or(() -> needsFile ? services.budget().refusalOfDisks() : Optional.empty());
     }
 
     /** A live view of the open states, by their groups. */

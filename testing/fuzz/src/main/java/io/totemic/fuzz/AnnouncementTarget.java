@@ -41,7 +41,8 @@ final class AnnouncementTarget implements FuzzTarget {
         return List.of(new Announcement(
                         new TreeMap<>(Map.of(SENDER, 1L << 26, NodeId.of(3), 1L << 25)),
                         new TreeMap<>(Map.of("totemic.map/orders", 70_000L)),
-                        1 << 20)
+                        1 << 20,
+                        1L << 30)
                 .encode());
     }
 

@@ -140,12 +140,14 @@ final class QueueRequests implements ClientRequests {
         }
         final int more = call.slots() - (known == null ? 0 : known.load());
         if (more > 0
-                && !Pool.giving(Weight.TENANT, SLOTS_MAX).admits(Weight.TENANT, 
-                        slotsOf(any -> true),
-                        slotsOf(other -> other.tenant().equals(session.tenant())),
-                        more)) {
-            return Refusal.TOO_MANY_CONSUMERS.because(
-                    "the clients of one node can have at most " + SLOTS_MAX + " slots: consume with fewer, or add a node");
+                && !Pool.giving(Weight.TENANT, SLOTS_MAX)
+                        .admits(
+                                Weight.TENANT,
+                                slotsOf(any -> true),
+                                slotsOf(other -> other.tenant().equals(session.tenant())),
+                                more)) {
+            return Refusal.TOO_MANY_CONSUMERS.because("the clients of one node can have at most " + SLOTS_MAX
+                    + " slots: consume with fewer, or add a node");
         }
         try {
             own.computeIfAbsent(

@@ -392,7 +392,7 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
             onSnapshotStep(step.outcome());
         } else if (message instanceof ReplicaSignal.TransferNews<S, C, R> told) {
             transfers.on(told.news(), effects);
-        } else if (message instanceof ReplicaSignal.MemoryShort<S, C, R>) {
+        } else if (message instanceof ReplicaSignal.RoomShort<S, C, R>) {
             updateShare();
         } else if (message instanceof ReplicaSignal.Adopted<S, C, R>) {
             onAdopted();
@@ -557,6 +557,9 @@ final class ReplicaActor<S, C, R> extends AbstractBehavior<Command<S, C, R>> imp
         updateShare();
         if (!local.isFull()) {
             line.acknowledge();
+        }
+        if (log != null && resources.account().isDiskShort() && !local.isDecoding()) {
+            log.dropWaste(local.state());
         }
         if (log != null && log.isWriteDue() && ended.isEmpty()) {
             // While a snapshot is decoded, the file still gets the state from before the round.

@@ -70,8 +70,8 @@ sealed interface ReplicaSignal<S, C, R> extends ReplicatedStateMachine.Internal<
 
     record QuorumChanged<S, C, R>(QuorumStatus status) implements ReplicaSignal<S, C, R> {}
 
-    /** The log tails of the node are too long, so the replica must trim its own. */
-    record MemoryShort<S, C, R>() implements ReplicaSignal<S, C, R> {}
+    /** The node is short of memory or of disk, so the replica must trim its log tail or its file. */
+    record RoomShort<S, C, R>() implements ReplicaSignal<S, C, R> {}
 
     record Gathered<S, C, R>() implements ReplicaSignal<S, C, R> {}
 

@@ -35,13 +35,13 @@ import io.totemic.replicated.engine.ReplicaSignal.FileRead;
 import io.totemic.replicated.engine.ReplicaSignal.FileWritten;
 import io.totemic.replicated.engine.ReplicaSignal.Joined;
 import io.totemic.replicated.engine.ReplicaSignal.LifeStored;
-import io.totemic.replicated.engine.ReplicaSignal.MemoryShort;
 import io.totemic.replicated.engine.ReplicaSignal.NameDue;
 import io.totemic.replicated.engine.ReplicaSignal.NameJudged;
 import io.totemic.replicated.engine.ReplicaSignal.NotJoined;
 import io.totemic.replicated.engine.ReplicaSignal.OfNode;
 import io.totemic.replicated.engine.ReplicaSignal.Probe;
 import io.totemic.replicated.engine.ReplicaSignal.QuorumChanged;
+import io.totemic.replicated.engine.ReplicaSignal.RoomShort;
 import io.totemic.replicated.engine.ReplicaSignal.Sent;
 import io.totemic.spi.HiddenStates;
 import io.totemic.spi.Keeping;
@@ -200,11 +200,7 @@ final class StartingReplica<S, C, R> {
                 services.registry().register(group, context.messageAdapter(ReplicaCommand.class, OfNode::new)),
                 settings.isDurable() ? services.resources().files().take(group) : null,
                 services.budget()
-                        .open(
-                                group,
-                                settings.isDurable(),
-                                settings.windowBytes(),
-                                () -> self.tell(new MemoryShort<>())),
+                        .open(group, settings.isDurable(), settings.windowBytes(), () -> self.tell(new RoomShort<>())),
                 kept);
         final ActorSystem<?> system = context.getSystem();
         memory = new ReplicaMemory<>(services.resources().headroom(), settings.states(), system.scheduler());

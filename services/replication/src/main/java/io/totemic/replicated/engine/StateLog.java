@@ -59,6 +59,9 @@ final class StateLog<S> {
     /** Beyond this, entries wait here, where a snapshot can still take their place. */
     private static final int UNDER_WAY_BYTES_MAX = 256 * 1024;
 
+    /** On a disk that is nearly full, a file may hold this much waste, and a quarter of its state. */
+    private static final int WASTE_LEAST_BYTES = 16 * 1024;
+
     /** About the memory that an append needs beside its entries. */
     private static final int APPEND_BYTES = 256;
 
@@ -99,6 +102,10 @@ final class StateLog<S> {
     private ReplicaSet set = ReplicaSet.NONE;
     private long snapshotBytes;
     private long entryBytes;
+
+    /** The estimate of the state's length when its snapshot was begun. */
+    private long estimatedBytes;
+
     private boolean isSnapshotDue = true;
     private boolean isBehind;
     private boolean isBusy;
@@ -155,6 +162,17 @@ final class StateLog<S> {
         if (entryBytes - leastBytes > leastBytes / STAGGERS * stagger
                 || waitingBytes > WAITING_BYTES_MAX
                 || memory.unwritten.isTooLarge()) {
+            startOver();
+        }
+    }
+
+    /** The disk is nearly full. A snapshot is due if it would be much shorter than the file, as after removals. */
+    void dropWaste(final S state) {
+        final long nowBytes = memory.estimatedBytes(state);
+        if (!isSnapshotDue
+                && entryBytes > 0
+                && estimatedBytes + entryBytes - nowBytes > WASTE_LEAST_BYTES + nowBytes / 4) {
+            isBehind = true;
             startOver();
         }
     }
@@ -273,6 +291,7 @@ final class StateLog<S> {
         isSnapshotDue = false;
         isBusy = true;
         entryBytes = 0;
+        estimatedBytes = memory.estimatedBytes(state);
         final long file = ++files;
         final StateLabel label = StateLabel.of(version, replicas, node, set, group);
         // States are immutable, so the replica continues meanwhile.
