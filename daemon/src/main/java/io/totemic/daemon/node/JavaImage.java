@@ -27,6 +27,7 @@ final class JavaImage {
     // The kinds of attributes of an entry.
     private static final int END = 0;
     private static final int MODULE = 1;
+    private static final int PACKAGE = 2;
     private static final int OFFSET = 5;
     private static final int COMPRESSED_SIZE = 6;
     private static final int SIZE = 7;
@@ -53,19 +54,28 @@ final class JavaImage {
         contentsAt = namesAt + image.getInt(24);
     }
 
-    /** The numbers of the pages that hold the index, and the classes and resources of these modules. */
-    BitSet pagesOf(final Set<String> modules) {
+    /**
+     * The numbers of the pages that hold the index, and the classes and resources of these parts.
+     *
+     * @param parts modules such as {@code java.sql}, and packages such as {@code java.desktop/java/beans}
+     */
+    BitSet pagesOf(final Set<String> parts) {
         final BitSet pages = new BitSet();
         add(pages, 0, contentsAt);
         final Map<Long, Boolean> isWanted = new HashMap<>();
         for (int entry = 0; entry < entries; entry++) {
             final long[] values = attributesOf(entry);
-            if (isWanted.computeIfAbsent(values[MODULE], name -> modules.contains(nameAt(name.intValue())))) {
+            if (isWanted.computeIfAbsent(values[MODULE] << Integer.SIZE | values[PACKAGE], any -> isIn(parts, values))) {
                 final long bytes = values[COMPRESSED_SIZE] == 0 ? values[SIZE] : values[COMPRESSED_SIZE];
                 add(pages, contentsAt + values[OFFSET], bytes);
             }
         }
         return pages;
+    }
+
+    private boolean isIn(final Set<String> parts, final long[] attributes) {
+        final String module = nameAt((int) attributes[MODULE]);
+        return parts.contains(module) || parts.contains(module + "/" + nameAt((int) attributes[PACKAGE]));
     }
 
     private static void add(final BitSet pages, final long from, final long bytes) {

@@ -222,7 +222,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             }
             watchdog.start(running.get().system(), running.get().totemic());
             if (isLocked) {
-                ServiceProcess.keepCode(config);
+                ServiceProcess.keepLaterLibraries();
             }
             equipped.complete(null);
             runUntilEnd(running.get(), watchdog, file);

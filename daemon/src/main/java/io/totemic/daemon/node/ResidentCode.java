@@ -23,27 +23,33 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Brings the code that the ring and the C clients may need into memory. A process that has locked its memory keeps each
- * mapped page from its first use on, so it is enough to map each file and to read it once.
+ * Brings the code that a daemon may need into memory. A process that has locked its memory keeps each mapped page from
+ * its first use on, so it is enough to map each file and to read it once.
+ *
+ * <p>That includes code which the ring never runs. A thread that waits for a jar holds the lock of that jar, which each
+ * search for a class in a later jar needs. One that waits for a class of the JDK keeps the JVM from collecting garbage.
  */
 final class ResidentCode {
-    /**
-     * Only HTTP, metrics, the values of applications and commands use these. A thread that waits for a jar holds up no
-     * other, whereas one that waits for a class of the JDK keeps the whole JVM from collecting garbage.
-     */
-    private static final Pattern LEFT_ON_DISK = Pattern.compile("(pekko-(http|stream|protobuf|management|parsing)"
-            + "|parboiled|spray|ssl-config|jackson|lz4|micrometer|prometheus|picocli|bcpkix|bcutil).*");
-
-    private static final String BOUNCY_CASTLE = "bcprov";
-
-    private static final Set<String> MODULES = Set.of(
+    /** Modules of the JDK, and single packages of those that are large. */
+    static final Set<String> OF_JDK = Set.of(
             "java.base",
             "java.logging",
             "java.management",
             "java.naming",
             "jdk.management",
             "jdk.net",
-            "jdk.unsupported");
+            "jdk.unsupported",
+            // Jackson looks for these.
+            "java.sql",
+            "java.desktop/java/beans",
+            "java.xml/org/w3c/dom",
+            // The search for an algorithm loads each provider.
+            "java.security.jgss/sun/security/jgss",
+            "java.security.sasl",
+            "java.smartcardio",
+            "java.xml.crypto/org/jcp/xml/dsig/internal/dom",
+            "jdk.crypto.cryptoki",
+            "jdk.security.jgss");
 
     /** A readable part of a native library or a class archive in {@code /proc/self/maps}. */
     private static final Pattern PROGRAM = Pattern.compile("(\\w+)-(\\w+) r.* /.*\\.(jsa|so[.0-9]*)");
@@ -56,19 +62,13 @@ final class ResidentCode {
     private ResidentCode() {}
 
     /**
-     * Must come after the start has loaded all native libraries.
+     * Loads the jars, the classes of the JDK, and the programs so far.
      *
-     * @param withBouncyCastle whether frames are encrypted by that library
      * @throws IOException if a file cannot be read
      */
-    static synchronized void load(final boolean withBouncyCastle) throws IOException {
+    static synchronized void load() throws IOException {
         for (final Path jar : jars()) {
-            final String name = jar.getFileName().toString();
-            if (name.startsWith(BOUNCY_CASTLE)
-                    ? withBouncyCastle
-                    : !LEFT_ON_DISK.matcher(name).matches()) {
-                map(jar).load();
-            }
+            map(jar).load();
         }
         loadPrograms();
         loadModules();
@@ -89,8 +89,11 @@ final class ResidentCode {
         return jars;
     }
 
-    /** Reads them where they are mapped already: a second mapping would count twice in the resident size. */
-    private static void loadPrograms() throws IOException {
+    /**
+     * Reads the native libraries and class archives where they are mapped already: a second mapping would count twice
+     * in the resident size.
+     */
+    static void loadPrograms() throws IOException {
         final ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
         try (FileChannel memory = FileChannel.open(Path.of("/proc/self/mem"))) {
             for (final String line : Files.readAllLines(Path.of("/proc/self/maps"), StandardCharsets.ISO_8859_1)) {
@@ -107,7 +110,7 @@ final class ResidentCode {
 
     private static void loadModules() throws IOException {
         final MappedByteBuffer image = map(Path.of(System.getProperty("java.home"), "lib", "modules"));
-        final BitSet pages = new JavaImage(image).pagesOf(MODULES);
+        final BitSet pages = new JavaImage(image).pagesOf(OF_JDK);
         for (int first = pages.nextSetBit(0); first >= 0; first = pages.nextSetBit(pages.nextClearBit(first))) {
             final int from = first * JavaImage.PAGE_BYTES;
             final int to = Math.min(image.capacity(), pages.nextClearBit(first) * JavaImage.PAGE_BYTES);

@@ -39,8 +39,9 @@ final class ServiceProcess {
     }
 
     /**
-     * Takes a directory in /run and a name that scripts look for, and keeps the memory of the process from being
-     * swapped out. Returns whether it is locked.
+     * Takes a directory in /run and a name that scripts look for, and keeps the memory and the code of the process from
+     * being swapped out. Must come before the node joins a ring, because the others count on it from then on. Returns
+     * whether the memory is locked.
      */
     static boolean begin(final String name) {
         RunDirectory.prepare()
@@ -48,22 +49,31 @@ final class ServiceProcess {
         try {
             ThisProcess.rename(name);
             ThisProcess.lockMemory();
-            return true;
         } catch (final IOException | LinkageError refused) {
             MAIN.warn("This process cannot lock its memory, or take the name {}: {}", name, refused.getMessage());
             return false;
         }
+        try {
+            ResidentCode.load();
+        } catch (final IOException unreadable) {
+            warnOfDisk(unreadable);
+        }
+        return true;
     }
 
-    /** For a process that has locked its memory: from now on, a disk that hangs does not hold up its ring. */
-    static void keepCode(final ClusterConfig config) {
+    /** For a process that has locked its memory: also keeps the native libraries that its start has loaded. */
+    static void keepLaterLibraries() {
         try {
-            ResidentCode.load(config.protection().model() != CryptoModel.JDK);
+            ResidentCode.loadPrograms();
         } catch (final IOException unreadable) {
-            MAIN.warn(
-                    "This process cannot keep its code in memory, so a system disk that hangs can stop it: {}",
-                    unreadable.toString());
+            warnOfDisk(unreadable);
         }
+    }
+
+    private static void warnOfDisk(final IOException cause) {
+        MAIN.warn(
+                "This process cannot keep its code in memory, so a system disk that hangs can stop it: {}",
+                cause.toString());
     }
 
     /** Reports that the node serves. */

@@ -20,16 +20,18 @@ import org.junit.jupiter.api.Test;
 
 final class JavaImageTest {
     @Test
-    void shouldFindTheClassesOfOneModuleAndFewOthers() throws Exception {
+    void shouldFindTheClassesOfAModuleAndAPackageAndFewOthers() throws Exception {
         try (FileChannel file = FileChannel.open(Path.of(System.getProperty("java.home"), "lib", "modules"))) {
             final ByteBuffer image = file.map(FileChannel.MapMode.READ_ONLY, 0, file.size());
-            final BitSet pages = new JavaImage(image).pagesOf(Set.of("java.logging"));
+            final BitSet pages = new JavaImage(image).pagesOf(Set.of("java.logging", "java.xml/org/w3c/dom"));
             final StringBuilder kept = new StringBuilder();
             pages.stream()
                     .forEach(page -> kept.append(StandardCharsets.ISO_8859_1.decode(
                             image.slice(page * JavaImage.PAGE_BYTES, JavaImage.PAGE_BYTES))));
 
             assertThat(kept.indexOf(bytesOf(Logger.class))).isPositive();
+            assertThat(kept.indexOf(bytesOf(org.w3c.dom.Node.class))).isPositive();
+            assertThat(kept.indexOf(bytesOf(javax.xml.xpath.XPath.class))).isNegative();
             assertThat(kept.indexOf(bytesOf(java.sql.Timestamp.class))).isNegative();
             assertThat((long) kept.length()).isLessThan(file.size() / 10);
         }
