@@ -60,7 +60,7 @@ final class AwaitedOpeners<S, C, R> {
         isLooking = !awaited.isEmpty();
     }
 
-    /** Whether a state that has begun has been waiting for so long that the other nodes are not about to open it. */
+    /** Whether a state has been waiting for so long that the other nodes are not about to open or store it. */
     boolean areOverdue(final boolean isWaiting) {
         if (isWaiting && !isTiming) {
             timers.startSingleTimer(new ReplicaSignal.OpenersOverdue<>(), OPENED_WITHIN);

@@ -43,6 +43,8 @@ final class ReplicaReport {
     private boolean isSecondary;
     /** A warning has said that this replica does not serve, so its recovery is no routine. */
     private boolean hasWarned;
+    /** A new state lacks disks, which is usual until all its replicas have offered theirs. */
+    private boolean isWarningHeld;
 
     private NodeSet replicas = NodeSet.EMPTY;
     private List<SickNode> sick = List.of();
@@ -121,7 +123,12 @@ final class ReplicaReport {
                 ? isFirstStart() || isDormant()
                 : (!awaited.isEmpty() && obstacle.isEmpty()) || core.awaitsDisksOfKeepers();
         // Only a deploy can help then, and it waits for this node to be ready.
-        final boolean needsDeploy = openers.areOverdue(!core.isNew() && core.lacksOnlyOpeners());
+        final boolean isOverdue = openers.areOverdue(core.isNew() ? isWarningHeld : core.lacksOnlyOpeners());
+        final boolean needsDeploy = isOverdue && !core.isNew();
+        if (isOverdue && core.isNew()) {
+            isWarningHeld = false;
+            logNotServing(Level.WARN, "refusing commands", reason());
+        }
         if (reason.isEmpty() || isExcused || (needsDeploy && diskTrouble.isEmpty())) {
             resources.registration().status(true, reason);
         } else if (core.standing() == Standing.FORGOTTEN && !core.rounds().lacksOnlyARing()) {
@@ -132,6 +139,8 @@ final class ReplicaReport {
     }
 
     void onStanding(final Standing standing) {
+        isWarningHeld =
+                core.isNew() && core.shortage() != null && core.shortage().missingDisks() > 0 && !isFirstStart();
         updateReadiness();
         final String reason = reason();
         switch (standing) {
@@ -142,7 +151,7 @@ final class ReplicaReport {
             }
             case CATCHING_UP -> logNotServing(Level.DEBUG, "catching up", reason);
             case FORGOTTEN -> {
-                final boolean isRoutine = isFirstStart() || isDormant();
+                final boolean isRoutine = isFirstStart() || isDormant() || isWarningHeld;
                 logNotServing(isRoutine ? NodeLoggers.routine() : Level.WARN, "refusing commands", reason);
                 resources.services().readmit();
             }

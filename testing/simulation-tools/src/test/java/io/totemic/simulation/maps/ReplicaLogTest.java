@@ -91,4 +91,36 @@ final class ReplicaLogTest {
         assertThat(linesWith("catching up from node 1") + linesWith("catching up from node 2"))
                 .isEqualTo(1);
     }
+
+    @SimulatedTest(seeds = 6)
+    void shouldNotWarnOfTheNewMapsOfAClient(final SimulatedCluster cluster) {
+        cluster.keepOn(1, 2, 3).start().awaitOneRing().runFor(A_WHILE.multipliedBy(cluster.seed() % 2));
+
+        IntStream.range(0, 8)
+                .mapToObj(number -> cluster.client(1 + number % 3)
+                        .totemic()
+                        .map("map" + number, String.class, String.class)
+                        .put("tea", "1"))
+                .toList()
+                .forEach(write -> cluster.await(write, A_WHILE));
+        cluster.runFor(A_WHILE);
+
+        assertThat(log.list).noneMatch(line -> line.getLevel().isGreaterOrEqual(Level.WARN));
+    }
+
+    @SimulatedTest(seeds = 1)
+    void shouldWarnOfANewMapOnceItHasLackedDisksForAWhile(final SimulatedCluster cluster) {
+        final MapSettings<String, String> inMemory = MapSettings.ofInMemory(String.class, String.class);
+        cluster.start().awaitOneRing();
+        ReplicatedMap.open(cluster.totemic(1), "stock", inMemory.durable());
+        ReplicatedMap.open(cluster.totemic(2), "stock", inMemory);
+        ReplicatedMap.open(cluster.totemic(3), "stock", inMemory);
+
+        cluster.runFor(Duration.ofSeconds(2));
+        assertThat(linesWith("needs durable replicas")).isZero();
+        cluster.runFor(A_WHILE);
+        assertThat(linesWith("needs durable replicas"))
+                .as("one line on each node")
+                .isEqualTo(3);
+    }
 }
