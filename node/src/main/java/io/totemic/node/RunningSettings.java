@@ -197,7 +197,7 @@ final class RunningSettings implements ConfigurationFile {
         if (!refusals.isEmpty()) {
             return CompletableFuture.completedFuture(new Reading.Refused(String.join("\n", refusals)));
         }
-        final Reading ready = new Reading.Ready(() -> apply(next), edition.sharedText());
+        final Reading ready = new Reading.Ready(() -> apply(next), edition.sharedText(), next.isChanged());
         return next.isChanged()
                 ? node.ownServices()
                         .refusalByRing(edition.config())

@@ -122,7 +122,8 @@ public record StatusView(
         /** As the application knows it: {@code map payments} for the group {@code totemic.map/payments}. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
         public String title() {
-            return isState() ? StateTypes.titleOf(name) : name;
+            // Pacemaker counts the NUL of a C string as a part of the name.
+            return isState() ? StateTypes.titleOf(name) : name.replaceFirst("\\x00\\z", "");
         }
 
         /** The kind of its state as routes name it, such as {@code map}; null for a group without a state. */

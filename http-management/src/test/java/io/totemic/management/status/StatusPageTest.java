@@ -431,4 +431,10 @@ final class StatusPageTest {
     private StatusView quorate(final NodeSet members) {
         return view(members, QuorumVerdict.State.QUORATE, QuorumExplanation.Rule.MAJORITY);
     }
+
+    @Test
+    void shouldShowTheGroupsOfPacemakerWithoutTheirFinalNul() {
+        assertThat(new StatusView.Group("cib\0", 1, List.of(1L), null).title()).isEqualTo("cib");
+        assertThat(new StatusView.Group("a\0b", 1, List.of(1L), null).title()).isEqualTo("a\0b");
+    }
 }

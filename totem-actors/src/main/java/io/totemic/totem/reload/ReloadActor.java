@@ -202,7 +202,6 @@ public final class ReloadActor extends AbstractBehavior<ProtocolMessage> impleme
         probe.reloaded(effect.reload(), effect.together());
         effect.file().apply().run();
         versions.onReloaded(file.version()).ifPresent(this::tellVersion);
-        CFG.info("Config reloaded by nodes {}", effect.together());
     }
 
     @Override

@@ -12,8 +12,14 @@ public sealed interface Reading {
      *
      * @param apply makes the changes; called on the ring loop, must not block
      * @param shared settings that must be equal on all nodes: sorted lines
+     * @param isChange false if the file is known to be the one with which the node runs
      */
-    record Ready(Runnable apply, String shared) implements Reading {}
+    record Ready(Runnable apply, String shared, boolean isChange) implements Reading {
+
+        public Ready(final Runnable apply, final String shared) {
+            this(apply, shared, true);
+        }
+    }
 
     /** The node cannot change to this file. {@code reason} names the file, the line and the rule. */
     record Refused(String reason) implements Reading {}

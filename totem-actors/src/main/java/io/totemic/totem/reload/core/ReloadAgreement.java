@@ -242,6 +242,10 @@ public final class ReloadAgreement {
                 last = reload;
                 lastProposal = "";
                 out.add(new ReloadEffect.Apply(reload, ready, NodeSet.of(self)));
+                // A node that has just started has missed every reload, but has their result already.
+                if (ready.isChange()) {
+                    out.add(reloadedBy(NodeSet.of(self)));
+                }
             } else if (!(reading instanceof Reading.NoFile)) {
                 refusalOf(reading)
                         .lines()
@@ -249,6 +253,10 @@ public final class ReloadAgreement {
                                 true, "The other nodes have reloaded their files, but this node cannot: " + line)));
             }
         }
+    }
+
+    private static ReloadEffect.Log reloadedBy(final NodeSet nodes) {
+        return new ReloadEffect.Log(false, "Config reloaded by nodes " + nodes);
     }
 
     private static ReloadMessage.Report report(final ReloadId reload, final Reading reading) {
@@ -287,6 +295,7 @@ public final class ReloadAgreement {
         lastProposal = decided.proposal;
         missed = ReloadId.NONE;
         out.add(new ReloadEffect.Apply(decided.id, decided.file, present));
+        out.add(reloadedBy(present));
         close(new ReloadResult.Made(configured.minus(present)), out);
     }
 

@@ -55,6 +55,7 @@ class ReloadAgreementTest {
         private final List<String> done = new ArrayList<>();
         private final List<ReloadResult> answers = new ArrayList<>();
         private final List<String> warnings = new ArrayList<>();
+        private final List<String> lines = new ArrayList<>();
         private byte[] contribution;
 
         private Node(final NodeId self) {
@@ -121,6 +122,7 @@ class ReloadAgreementTest {
 
         @Override
         public void log(final ReloadEffect.Log effect) {
+            lines.add(effect.sentence());
             if (effect.isWarning()) {
                 warnings.add(effect.sentence());
             }
@@ -455,5 +457,25 @@ class ReloadAgreementTest {
         node(ONE).core.onMessage(TWO, new byte[0], 0, node(ONE).effects);
 
         assertThat(node(ONE).core.droppedMessages()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldSayThatItHasMadeUpForAReloadOnlyIfItsFileHasChanged() {
+        form(ONE);
+        node(ONE).want(1);
+        deliver(ONE);
+        node(ONE).read("");
+        deliver(ONE);
+
+        form(ONE, TWO, THREE);
+        node(TWO).read("");
+        final Node added = node(THREE);
+        added.core.onRead(added.toRead.removeFirst(), new Reading.Ready(() -> {}, "", false), added.effects);
+        added.apply();
+
+        assertThat(node(ONE).lines).endsWith("Config reloaded by nodes " + NodeSet.of(ONE));
+        assertThat(node(TWO).lines).containsExactly("Config reloaded by nodes " + NodeSet.of(TWO));
+        assertThat(added.lines).isEmpty();
+        assertThat(added.done).containsExactly("with " + NodeSet.of(THREE));
     }
 }
