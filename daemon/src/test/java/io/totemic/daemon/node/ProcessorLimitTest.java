@@ -37,15 +37,15 @@ final class ProcessorLimitTest {
         write("proc/self/cgroup", groups.replace(';', '\n'));
         write("sys/fs/cgroup/" + directory + "/cpu.stat", "nr_periods 90\nnr_throttled 7\nthrottled_usec 1200\n");
 
-        assertThat(new ProcessorLimit(root).throttledPeriods()).isEqualTo(7);
+        assertThat(new ProcessorLimit(root).periods()).isEqualTo(new ProcessorLimit.Periods(90, 7));
     }
 
     @Test
     void shouldKnowOfNoThrottlingWithoutTheseFiles() throws IOException {
-        assertThat(new ProcessorLimit(root).throttledPeriods()).isZero();
+        assertThat(new ProcessorLimit(root).periods()).isEqualTo(ProcessorLimit.Periods.NONE);
 
         write("proc/self/cgroup", "0::/");
         write("sys/fs/cgroup/cpu.stat", "usage_usec 12");
-        assertThat(new ProcessorLimit(root).throttledPeriods()).isZero();
+        assertThat(new ProcessorLimit(root).periods()).isEqualTo(ProcessorLimit.Periods.NONE);
     }
 }

@@ -40,6 +40,11 @@ public final class Host {
         return Library.PROBLEM;
     }
 
+    /** Whether the C library can be called, on a system that is known to be Linux. */
+    public static boolean canCallLibrary() {
+        return Library.PROBLEM.isEmpty();
+    }
+
     /** Keeps the first failure: later attempts say only that a class cannot be initialised. */
     private static final class Library {
         private static final Optional<String> PROBLEM = load();

@@ -39,7 +39,6 @@ final class LibC {
     static final long SIG_DFL = 0;
     static final int MCL_CURRENT_AND_FUTURE = 3;
     static final int MCL_ONFAULT = 4;
-    static final int PRIO_PROCESS = 0;
 
     static {
         Native.register(LibC.class, "c");
@@ -97,9 +96,9 @@ final class LibC {
 
     static native int geteuid();
 
-    static native int getpriority(int kind, int id);
+    static native int sched_getaffinity(int thread, long bytes, long[] cores);
 
-    static native int setpriority(int kind, int id, int nice);
+    static native int sched_setaffinity(int thread, long bytes, long[] cores);
 
     static native int ioctl(int descriptor, long request, long argument);
 
