@@ -4,6 +4,7 @@
  */
 package io.totemic.config;
 
+import io.totemic.files.FileFailures;
 import io.totemic.protocol.crypto.ClusterKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -117,7 +118,7 @@ public final class KeySource {
         } catch (final NoSuchFileException gone) {
             throw refused("which no longer exists");
         } catch (final InvalidPathException | IOException unreadable) {
-            throw refused("which cannot be read: " + unreadable.getMessage());
+            throw refused("which cannot be read: " + FileFailures.reasonOf(unreadable));
         }
     }
 

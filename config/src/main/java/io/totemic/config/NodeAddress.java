@@ -22,6 +22,9 @@ public record NodeAddress(String host, OptionalInt port) {
 
     private static final Pattern WITH_PORT = Pattern.compile("(?:\\[([^\\]]+)]|([^:]+)):([0-9]{1,9})");
 
+    /** Characters that no name or literal has, but placeholders, URLs and lists do. An interface may have any. */
+    private static final Pattern NO_HOST = Pattern.compile("^%|^[^%]*[\\s<>{}()$@\"'`/\\\\,;=*?!#&|]");
+
     /** Any text that does not end with a port is a host. */
     public static NodeAddress of(final String text) {
         final Matcher parts = WITH_PORT.matcher(text);
@@ -40,6 +43,10 @@ public record NodeAddress(String host, OptionalInt port) {
     /** The port of the node, on a link with this port. */
     public int portOr(final int ofLink) {
         return port.orElse(ofLink);
+    }
+
+    boolean hasValidHost() {
+        return !NO_HOST.matcher(host).find();
     }
 
     boolean hasValidPort() {

@@ -106,7 +106,12 @@ final class NodeListSection {
             for (final int each : links) {
                 final String key = addressKey(each);
                 final NodeAddress parts = NodeAddress.of(node.text(key));
-                if (!parts.hasValidPort()) {
+                if (!parts.hasValidHost()) {
+                    findings.problem(
+                            node.line(key),
+                            node.path(key),
+                            "is " + Place.shown(node.text(key)) + ", must be the name or the IP address of a host");
+                } else if (!parts.hasValidPort()) {
                     findings.problem(
                             node.line(key),
                             node.path(key),

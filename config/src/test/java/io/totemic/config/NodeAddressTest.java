@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class NodeAddressTest {
 
@@ -62,5 +63,22 @@ final class NodeAddressTest {
     })
     void shouldKnowWhichPortsExist(final String text, final boolean isValid) {
         assertThat(NodeAddress.of(text).hasValidPort()).isEqualTo(isValid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<SECOND_ADDRESS>", "${PEER}", "%PEER%", "\"db2\"", "db2 db3", "10.0.0.2/24", "db2,db3"})
+    void shouldRefuseWhatCannotBeAHost(final String text) {
+        final String file = "totem {\nversion: 2\n}\nnodelist {\nnode {\nnodeid: 1\nring0_addr: " + text + "\n}\n}\n";
+
+        assertThat(CorosyncConfParser.parse("corosync.conf", file).problems())
+                .singleElement()
+                .asString()
+                .contains(text, "must be the name or the IP address of a host");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"db_1.example.com.", "fe80::1%eth0.7@x", "[fd00::1]:5406", "[fd00::1]", "10.0.0.1:5406"})
+    void shouldAcceptNamesAndLiterals(final String text) {
+        assertThat(NodeAddress.of(text).hasValidHost()).isTrue();
     }
 }

@@ -4,6 +4,7 @@
  */
 package io.totemic.membership;
 
+import io.totemic.files.FileFailures;
 import io.totemic.files.PrivateFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ record DurableFiles(Path directory) implements StateFiles {
             if (!Files.isDirectory(directory)) {
                 return Optional.empty();
             }
-            throw new UncheckedIOException("file " + pathOf(name) + " cannot be read: " + e.getMessage(), e);
+            throw new UncheckedIOException("file " + pathOf(name) + " cannot be read: " + FileFailures.reasonOf(e), e);
         }
     }
 

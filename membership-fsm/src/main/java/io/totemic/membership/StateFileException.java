@@ -4,9 +4,9 @@
  */
 package io.totemic.membership;
 
+import io.totemic.files.FileFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
 
 /** A file in the state directory cannot be written. The message names the file, the cause and the remedy. */
 public final class StateFileException extends UncheckedIOException {
@@ -14,7 +14,7 @@ public final class StateFileException extends UncheckedIOException {
 
     /** The failure to write the file at this path. */
     public StateFileException(final String path, final IOException cause) {
-        super(path + " cannot be written: " + reasonOf(cause) + ". " + remedyFor(cause), cause);
+        super(path + " cannot be written: " + FileFailures.reasonOf(cause) + ". " + remedyFor(cause), cause);
     }
 
     /** Java has no class of its own for this failure. */
@@ -27,12 +27,5 @@ public final class StateFileException extends UncheckedIOException {
                 ? "Raise the limit on open files, or find what uses them up"
                 : "Free some space on that file system, or repair it and its permissions, or choose another"
                         + " system.state_dir";
-    }
-
-    private static String reasonOf(final IOException cause) {
-        if (cause instanceof FileSystemException refusal) {
-            return refusal.getReason() == null ? cause.getClass().getSimpleName() : refusal.getReason();
-        }
-        return cause.getMessage();
     }
 }

@@ -25,14 +25,16 @@ public final class LinkSettings {
 
     private LinkSettings() {}
 
+    /** The settings that a node would have on this host, for the size of its buffers. Logs nothing. */
+    public static AeronLinkSettings inAdvance(final ClusterConfig config) {
+        final int grantedBytes = ReceiveBuffer.grantedBytes(wanted(config).windowBytes());
+        return of(config, config.nodeList().nodes().getFirst().nodeId(), granted(config, grantedBytes));
+    }
+
     public static AeronLinkSettings of(final ClusterConfig config, final NodeId self) {
-        final int port = config.totem().mcastPort();
-        final int netmtu = config.totem().netmtuBytes();
-        // A frame has at least this length. If packets are shorter, it takes several, each with headers of its own.
-        final int frameBytes = Math.max(netmtu, SHORTEST_FRAME_BUDGET_BYTES);
-        final WindowRule wanted = WindowRule.of(config.totem().maxMessages(), frameBytes);
+        final WindowRule wanted = wanted(config);
         final int grantedBytes = ReceiveBuffer.grantedBytes(wanted.windowBytes());
-        final WindowRule window = WindowRule.of(config.totem().maxMessages(), frameBytes, grantedBytes);
+        final WindowRule window = granted(config, grantedBytes);
         // Other systems are for development, where full speed does not matter.
         if (window.visitBytes() < wanted.visitBytes()
                 && System.getProperty("os.name").equals("Linux")) {
@@ -50,14 +52,32 @@ public final class LinkSettings {
                     "max_messages is {} and netmtu {}: this node sends at most {} bytes per token visit, which may be"
                             + " fewer than max_messages frames.",
                     config.totem().maxMessages(),
-                    netmtu,
+                    config.totem().netmtuBytes(),
                     wanted.visitBytes());
         }
+        return of(config, self, window);
+    }
+
+    private static WindowRule wanted(final ClusterConfig config) {
+        return WindowRule.of(config.totem().maxMessages(), frameBytes(config));
+    }
+
+    private static WindowRule granted(final ClusterConfig config, final int grantedBytes) {
+        return WindowRule.of(config.totem().maxMessages(), frameBytes(config), grantedBytes);
+    }
+
+    /** A frame has at least this length. If packets are shorter, it takes several, each with headers of its own. */
+    private static int frameBytes(final ClusterConfig config) {
+        return Math.max(config.totem().netmtuBytes(), SHORTEST_FRAME_BUDGET_BYTES);
+    }
+
+    private static AeronLinkSettings of(final ClusterConfig config, final NodeId self, final WindowRule window) {
+        final int port = config.totem().mcastPort();
         final TransportConfig transport = config.transport();
         return new AeronLinkSettings(
                 self,
                 LinkPlan.of(config.links(), config.nodeList().nodes()),
-                netmtu,
+                config.totem().netmtuBytes(),
                 window.windowBytes(),
                 switch (transport.dataDestination()) {
                     case MULTI_DESTINATION -> new DataDestination.MultiDestination();

@@ -4,13 +4,14 @@
  */
 package io.totemic.daemon.doctor;
 
+import io.totemic.daemon.examination.Finding;
+import io.totemic.daemon.examination.Findings;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.protocol.Shown;
 import java.io.PrintWriter;
-import java.util.List;
 
 /** Prints what {@code totemic doctor} finds, and counts it. */
-final class Diagnosis {
+final class Diagnosis implements Findings {
     private final PrintWriter out;
     private int obstacles;
     private int warnings;
@@ -19,27 +20,25 @@ final class Diagnosis {
         this.out = out;
     }
 
-    void fine(final String topic, final String finding) {
-        print("ok", topic, finding);
-    }
-
-    /** The node would run, but not as its operator may expect. */
-    void warning(final String topic, final String finding, final String remedy) {
-        warnings++;
-        print("WARNING", topic, finding);
-        print("", "", "remedy: " + remedy);
-    }
-
-    /** The node would not run, or the switch would interrupt services. */
-    void obstacle(final String topic, final String finding, final String remedy) {
-        obstacles++;
-        print("OBSTACLE", topic, finding);
-        print("", "", "remedy: " + remedy);
-    }
-
-    /** Prints lines that are to be copied, so without a margin. */
-    void quote(final List<String> lines) {
-        lines.forEach(line -> out.println(Shown.text(line)));
+    @Override
+    public void add(final Finding finding) {
+        final String verdict = switch (finding.weight()) {
+            case FINE, NOTE -> "ok";
+            case WARNING -> {
+                warnings++;
+                yield "WARNING";
+            }
+            case OBSTACLE, REFUSAL -> {
+                obstacles++;
+                yield "OBSTACLE";
+            }
+        };
+        print(verdict, finding.topic(), finding.lines().getFirst());
+        // Without a margin, because some are to be copied.
+        finding.lines().stream().skip(1).forEach(line -> out.println(Shown.text(line)));
+        if (!finding.remedy().isEmpty()) {
+            print("", "", "remedy: " + finding.remedy());
+        }
     }
 
     private void print(final String verdict, final String topic, final String text) {

@@ -4,6 +4,7 @@
  */
 package io.totemic.daemon.doctor;
 
+import io.totemic.daemon.examination.Examination;
 import io.totemic.daemon.host.TrustedPath;
 import io.totemic.daemon.node.NodeStart;
 import io.totemic.management.ManagementSettings;
@@ -44,6 +45,11 @@ public final class DoctorCommand implements Callable<Integer> {
             description = "Address that the HTTP server will have; ${DEFAULT-VALUE} by default.")
     private String http;
 
+    @Option(
+            names = "--no-service",
+            description = "The node will run without --service, as it usually does in a container.")
+    private boolean isPlain;
+
     @Override
     public Integer call() throws InterruptedException {
         final ManagementSettings server;
@@ -57,14 +63,14 @@ public final class DoctorCommand implements Callable<Integer> {
             diagnosis.warning("user", "only root sees what the service will see", "run this command as root");
         }
         final Path root = Path.of("/");
-        final NodeExamination node = new NodeExamination(diagnosis, configFile, new HostProcesses(root));
-        node.examine(nodeId);
-        node.examineHttp(server);
-        final HostExamination host = new HostExamination(diagnosis, root);
-        host.examineServiceOptions();
-        host.examineJava();
-        host.examineMounts();
-        host.examineNeighbours();
+        final StartTrial trial = new StartTrial(diagnosis, configFile, new HostProcesses(root));
+        new Examination(configFile, server.access(), !isPlain)
+                .inAdvance(nodeId, diagnosis)
+                .ifPresent(trial::examine);
+        trial.examineHttp(server);
+        final NeighbourExamination neighbours = new NeighbourExamination(diagnosis, root);
+        neighbours.examineServiceOptions();
+        neighbours.examineNeighbours();
         new ResourceExamination(diagnosis, root).examine();
         return diagnosis.conclude();
     }

@@ -7,7 +7,7 @@ package io.totemic.daemon.node;
 import io.totemic.TotemicNode;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.WrittenKeys;
-import io.totemic.daemon.host.TrustedPath;
+import io.totemic.daemon.examination.ClientExamination;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.ShutdownSignal;
@@ -18,8 +18,6 @@ import io.totemic.ipc.ServedConfiguration;
 import io.totemic.log.NodeLoggers;
 import io.totemic.threads.ThreadShortage;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -34,8 +32,6 @@ import org.slf4j.Logger;
 final class ClientService {
 
     private static final Logger IPC = NodeLoggers.get("totemic.IPC");
-    private static final String KEY = "totemic.corosync_clients";
-    private static final WrittenKeys.Value AUTOMATIC = new WrittenKeys.Value(null, "auto");
 
     private ClientService() {}
 
@@ -49,8 +45,7 @@ final class ClientService {
             final ReloadableFile configFile) {
         try {
             final SortedMap<String, WrittenKeys.Value> written = WrittenKeys.read(configFile.path());
-            final String hindrance =
-                    hindrance(written.getOrDefault(KEY, AUTOMATIC).text());
+            final String hindrance = ClientExamination.of(written).hindrance().orElse("");
             if (!hindrance.isEmpty()) {
                 IPC.info("Clients of Corosync's libraries are not served: {}", hindrance);
                 return CompletableFuture.completedFuture(hindrance);
@@ -73,50 +68,6 @@ final class ClientService {
     private static String refuse(final Throwable reason) {
         IPC.warn("Clients of Corosync's libraries are not served: {}", reason.getMessage());
         return String.valueOf(reason.getMessage());
-    }
-
-    /**
-     * Whether a service with this file is there for clients. Checked before the node appears on the ring.
-     *
-     * @throws StartFailure if it is, and this host cannot serve them
-     */
-    static boolean checkForService(final Path configFile) throws StartFailure {
-        final String wanted;
-        try {
-            wanted = WrittenKeys.read(configFile).getOrDefault(KEY, AUTOMATIC).text();
-        } catch (final IOException unreadable) {
-            throw new StartFailure(ExitStatus.CONFIGURATION, configFile + ": cannot be read: " + unreadable);
-        }
-        if (wanted.equals("no") || !(wanted.equals("yes") || TrustedPath.isRoot())) {
-            return false;
-        }
-        final String hindrance = hindrance(wanted);
-        if (!hindrance.isEmpty()) {
-            throw failure(hindrance);
-        }
-        return true;
-    }
-
-    /** Ends the start of a service. */
-    static StartFailure failure(final String hindrance) {
-        return new StartFailure(
-                ExitStatus.FATAL,
-                "The service cannot serve Corosync's clients: " + hindrance + ". To run without them, set " + KEY
-                        + " to no");
-    }
-
-    /** Why clients are not served; empty if they can be. */
-    private static String hindrance(final String wanted) {
-        if (wanted.equals("no")) {
-            return KEY + " is no";
-        }
-        final Optional<String> missing = CorosyncClients.missing();
-        if (missing.isPresent()) {
-            return missing.get();
-        }
-        return wanted.equals("yes") || CorosyncClients.isPrivileged()
-                ? ""
-                : "the node does not run as root, and " + KEY + " is not yes";
     }
 
     /** Gives clients full control of the process, which belongs to the node alone. */

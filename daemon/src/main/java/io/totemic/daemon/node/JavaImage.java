@@ -65,7 +65,8 @@ final class JavaImage {
         final Map<Long, Boolean> isWanted = new HashMap<>();
         for (int entry = 0; entry < entries; entry++) {
             final long[] values = attributesOf(entry);
-            if (isWanted.computeIfAbsent(values[MODULE] << Integer.SIZE | values[PACKAGE], any -> isIn(parts, values))) {
+            if (isWanted.computeIfAbsent(
+                    values[MODULE] << Integer.SIZE | values[PACKAGE], any -> isIn(parts, values))) {
                 final long bytes = values[COMPRESSED_SIZE] == 0 ? values[SIZE] : values[COMPRESSED_SIZE];
                 add(pages, contentsAt + values[OFFSET], bytes);
             }

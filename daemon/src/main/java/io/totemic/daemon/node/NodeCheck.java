@@ -4,59 +4,56 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.config.ClusterConfig;
-import io.totemic.config.ConfigNotice;
-import io.totemic.daemon.host.LocalNode;
+import io.totemic.daemon.examination.Examination;
+import io.totemic.daemon.examination.Finding;
+import io.totemic.daemon.examination.Findings;
+import io.totemic.daemon.examination.PathExamination;
+import io.totemic.daemon.examination.Report;
 import io.totemic.daemon.host.TrustedPath;
 import io.totemic.daemon.process.ExitStatus;
 import io.totemic.daemon.process.StartFailure;
-import io.totemic.management.access.AccessSettings;
-import io.totemic.protocol.NodeId;
-import io.totemic.storage.StateDirectory;
+import io.totemic.protocol.Shown;
 import java.io.PrintWriter;
-import java.nio.file.Path;
+import java.util.Optional;
 
-/**
- * Checks the configuration of a node as {@link NodeStart} does on this host, without starting or writing anything.
- *
- * @param configFile the corosync.conf
- * @param nodeId id of the node; null for the one with an address of this host
- * @param access names certificates and the token
- */
-record NodeCheck(Path configFile, Long nodeId, AccessSettings access) {
+/** Says what this start would find, without starting or writing anything. */
+record NodeCheck(NodeStart start) {
 
     /**
-     * Prints notices and the result to {@code out}, and errors to {@code err}. Returns the exit status that a start
+     * Prints remarks and the result to {@code out}, and refusals to {@code err}. Returns the exit status that a start
      * would have.
      */
     int run(final PrintWriter out, final PrintWriter err) {
+        final Report report = new Report();
+        final Findings findings = finding -> add(finding, report);
+        final Optional<Examination.Node> node = start.examination().inAdvance(start.nodeId(), findings);
+        start.examineTrace(findings);
+        report.remarks().forEach(remark -> out.println(Shown.text(remark.sentence())));
+        out.flush();
         try {
-            final ClusterConfig config = NodeStart.load(configFile).config();
-            for (final ConfigNotice notice : config.notices()) {
-                out.println(notice);
-            }
-            out.flush();
-            NodeStart.check(access);
-            final LocalNode local = LocalNode.of(configFile.toString(), config);
-            final NodeId self = nodeId == null ? local.found() : local.named(nodeId);
-            // Any other user may be checking a file that root will start.
-            if (TrustedPath.isRoot()) {
-                WrittenPaths.check(config);
-            }
-            if (StateDirectory.find(config, self).isEmpty()) {
-                // Not a mistake of the file, which may be meant for the package.
-                out.println(configFile + ": system.state_dir is not set. The package uses " + StateDirectory.OF_PACKAGE
-                        + "; without it, a start needs that key or STATE_DIRECTORY");
-            }
-            local.mixUps(self).forEach(out::println);
-            out.println(configFile + ": can be started as node " + self + " of "
-                    + config.nodeList().nodes().size());
-            out.flush();
-            return ExitStatus.OK;
+            report.requireNoRefusal();
         } catch (final StartFailure refused) {
             err.println(refused.getMessage());
             err.flush();
             return refused.exitStatus();
+        }
+        out.println(start.configFile() + ": can be started as node "
+                + node.orElseThrow().self() + " of "
+                + node.orElseThrow().edition().config().nodeList().nodes().size());
+        out.flush();
+        return ExitStatus.OK;
+    }
+
+    /** Any other user may be checking a file that root will start. */
+    private static void add(final Finding finding, final Report report) {
+        if (finding.weight() == Finding.Weight.REFUSAL
+                && PathExamination.TOPICS.contains(finding.topic())
+                && !TrustedPath.isRoot()) {
+            report.note(
+                    finding.topic(),
+                    "If this user starts the node, " + finding.lines().getFirst());
+        } else {
+            report.add(finding);
         }
     }
 }

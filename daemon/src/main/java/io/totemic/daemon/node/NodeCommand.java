@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
             " 0:shut down by a signal",
             " 3:the heap is full",
             " 7:the log file or the trace cannot be written",
-            " 8:the configuration is invalid, nothing was started",
+            " 8:the configuration is invalid or the memory too small, nothing was started",
             "15:the node cannot start, for instance because a port is taken, or cannot go on",
             "16:the state directory cannot be used",
             "255:killed by an operator with corosync-cfgtool"
@@ -74,16 +74,14 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Check the configuration, report errors and options without effect, and start nothing.")
+            description = "Check the configuration and this host as a start does, and start nothing.")
     private boolean isCheck;
 
     @Override
     public Integer call() throws InterruptedException {
         if (isCheck) {
             final CommandLine commandLine = specification.commandLine();
-            final NodeStart start = start();
-            return new NodeCheck(start.configFile(), nodeId, start.http().access())
-                    .run(commandLine.getOut(), commandLine.getErr());
+            return new NodeCheck(start()).run(commandLine.getOut(), commandLine.getErr());
         }
         return start().run();
     }

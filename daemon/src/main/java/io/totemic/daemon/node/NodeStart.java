@@ -8,11 +8,13 @@ import io.totemic.Totemic;
 import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
-import io.totemic.config.ConfigException;
-import io.totemic.config.ConfigNotice;
-import io.totemic.config.CorosyncConfParser;
-import io.totemic.config.ParsedConfig;
 import io.totemic.config.ResourcesConfig;
+import io.totemic.daemon.examination.ClientExamination;
+import io.totemic.daemon.examination.Examination;
+import io.totemic.daemon.examination.Finding;
+import io.totemic.daemon.examination.Findings;
+import io.totemic.daemon.examination.PathExamination;
+import io.totemic.daemon.examination.Report;
 import io.totemic.daemon.host.HostReset;
 import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.host.TrustedPath;
@@ -28,20 +30,16 @@ import io.totemic.ipc.linux.ThisProcess;
 import io.totemic.keeper.Voter;
 import io.totemic.log.NodeLoggers;
 import io.totemic.management.ManagementSettings;
-import io.totemic.management.access.AccessSettings;
-import io.totemic.management.access.UnusableFileException;
 import io.totemic.node.Instrumentation;
 import io.totemic.node.ThisBuild;
 import io.totemic.protocol.NodeId;
+import io.totemic.protocol.Shown;
 import io.totemic.spi.NodeServices;
-import io.totemic.storage.NoStateDirectoryException;
 import io.totemic.storage.StateDirectory;
+import io.totemic.threads.ThreadShortage;
 import io.totemic.totem.link.RevertedException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -51,6 +49,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * The settings with which {@code totemic node} runs a node.
@@ -130,23 +129,29 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         FlightRecorder recorder = null;
         boolean isReverted = false;
         try {
-            final ConfigEdition edition = load(configFile);
-            final ClusterConfig config = edition.config();
-            check(http.access());
+            final Report report = new Report();
+            // Before syslog is opened, which would hide why native code cannot be loaded.
+            final Optional<Examination.Host> examined = examination().ofHost(report);
+            report.requireNoRefusal();
+            final Examination.Host host = examined.orElseThrow();
+            host.memory().orElseThrow().fitHeap();
+            final ClusterConfig config = host.edition().config();
             final LocalNode local = LocalNode.of(configFile.toString(), config);
             final NodeId named = nodeId == null ? null : local.named(nodeId);
-            // Before syslog is opened, which would hide why native code cannot be loaded.
-            final boolean isForClients = service != null && ClientService.checkForService(configFile);
             NodeLogging.configure(config.logging(), service == null ? NodeLogging.PROGRAM : service, System.err);
             isLogging = true;
             isOnStandardError = NodeLogging.isOnStandardError(config.logging());
             final NodeId self = named == null ? local.awaited(MAIN::warn) : named;
-            checkPaths(config, self);
+            examination().ofStateDirectory(config, self, report);
+            examineTrace(report);
+            report.requireNoRefusal();
             recorder = FlightRecorder.start(
                     StateDirectory.of(config, self), self, config.totem().clusterName());
             NodeLogging.record(recorder);
             followHostReset(config, self);
-            return run(edition, self, NodeTrace.open(traceFile, self, config), recorder, isForClients);
+            final NodeTrace trace = NodeTrace.open(traceFile, self, config);
+            announce(host.edition(), self, report);
+            return run(host.edition(), self, trace, recorder, host.isForClients());
         } catch (final StartFailure failure) {
             if (isLogging) {
                 failure.getMessage().lines().forEach(MAIN::error);
@@ -184,7 +189,6 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
             final boolean isForClients)
             throws StartFailure, InterruptedException {
         final ClusterConfig config = edition.config();
-        announce(config, self);
         final boolean isLocked = service != null && ServiceProcess.begin(service);
         HangupSignal.watch(NodeLogging::reopen);
         final WatchdogService watchdog = new WatchdogService(ResourcesConfig.of(edition.text()));
@@ -215,7 +219,7 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
                     }));
             if (isForClients && !unserved.join().isEmpty()) {
                 running.get().stop();
-                throw ClientService.failure(unserved.join());
+                throw ClientExamination.failure(unserved.join());
             }
             if (!config.system().isKeeper()) {
                 Voter.start(running.get().totemic());
@@ -238,20 +242,13 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         }
     }
 
-    private void checkPaths(final ClusterConfig config, final NodeId self) throws StartFailure {
-        try {
-            trust(StateDirectory.of(config, self), ExitStatus.STATE_DIRECTORY);
-        } catch (final NoStateDirectoryException | UncheckedIOException refused) {
-            throw new StartFailure(ExitStatus.STATE_DIRECTORY, refused.getMessage());
-        }
-        final String configured = config.system().stateDir();
-        Optional.ofNullable(System.getenv("STATE_DIRECTORY"))
-                .filter(given -> !configured.isEmpty()
-                        && !List.of("", configured, StateDirectory.OF_PACKAGE).contains(given))
-                .ifPresent(given -> MAIN.warn(
-                        "STATE_DIRECTORY={} has no effect, because system.state_dir is {}", given, configured));
+    Examination examination() {
+        return new Examination(configFile, http.access(), service != null);
+    }
+
+    void examineTrace(final Findings findings) {
         if (traceFile != null) {
-            trust(traceFile, ExitStatus.LOGGING);
+            new PathExamination(findings).examineTrace(traceFile);
         }
     }
 
@@ -261,18 +258,27 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
         }
     }
 
-    private static void announce(final ClusterConfig config, final NodeId self) {
+    private void announce(final ConfigEdition edition, final NodeId self, final Report report) {
+        final ClusterConfig config = edition.config();
         MAIN.info(
                 "Starting Totemic {} as node {} of cluster {}",
                 ThisBuild.text(),
                 self,
                 config.totem().clusterName());
-        for (final ConfigNotice notice : config.notices()) {
-            MAIN.info("{}", notice);
-        }
+        report.remarks().forEach(NodeStart::log);
+        // A name server may take long, and the ring does not wait for it.
+        ThreadShortage.startWhenPossible(Thread.ofPlatform()
+                .name("totemic-addresses")
+                .daemon()
+                .unstarted(() -> examination().ofAddresses(edition, self, NodeStart::log)));
         if (config.logging().targets().syslog().isOn() && !SystemLog.isListening()) {
             MAIN.info("logging.to_syslog: nobody listens at /dev/log; lines go to syslog as soon as somebody does");
         }
+    }
+
+    private static void log(final Finding finding) {
+        MAIN.atLevel(finding.weight() == Finding.Weight.NOTE ? Level.INFO : Level.WARN)
+                .log(Shown.text(finding.sentence()));
     }
 
     private static int shutDown(
@@ -322,46 +328,4 @@ public record NodeStart(Path configFile, Long nodeId, ManagementSettings http, P
 
     /** How long the main thread waits for the thread of the signal to end the process. */
     private static final long ENDING_BY_SIGNAL_MS = 15_000;
-
-    private static void trust(final Path path, final int exitStatus) throws StartFailure {
-        try {
-            TrustedPath.check(path);
-        } catch (final IOException refused) {
-            throw new StartFailure(exitStatus, path + " cannot be used: " + refused.getMessage());
-        }
-    }
-
-    /** A certificate or token that cannot be used is an error in the configuration. */
-    static void check(final AccessSettings access) throws StartFailure {
-        try {
-            access.check();
-        } catch (final UnusableFileException refused) {
-            throw new StartFailure(ExitStatus.CONFIGURATION, refused.getMessage());
-        }
-    }
-
-    /**
-     * Reads the configuration and, if it names one, the key: a key that cannot be read is an error in the
-     * configuration.
-     *
-     * @throws StartFailure with all errors and notices of the file
-     */
-    static ConfigEdition load(final Path file) throws StartFailure {
-        try {
-            final String text = ConfigEdition.textOf(file);
-            final ParsedConfig parsed = CorosyncConfParser.parse(file.toString(), text);
-            final ClusterConfig config = parsed.config()
-                    .orElseThrow(() -> new StartFailure(ExitStatus.CONFIGURATION, String.join("\n", parsed.report())));
-            if (config.protection().isOn()) {
-                config.protection().key().load();
-            }
-            return new ConfigEdition(file.toString(), text, config);
-        } catch (final ConfigException refused) {
-            throw new StartFailure(ExitStatus.CONFIGURATION, refused.getMessage());
-        } catch (final NoSuchFileException absent) {
-            throw new StartFailure(ExitStatus.CONFIGURATION, file + ": there is no such file");
-        } catch (final IOException unreadable) {
-            throw new StartFailure(ExitStatus.CONFIGURATION, file + ": cannot be read: " + unreadable.getMessage());
-        }
-    }
 }

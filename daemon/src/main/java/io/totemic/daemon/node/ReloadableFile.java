@@ -20,6 +20,7 @@ import io.totemic.daemon.keys.KeyReload;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.core.StartOutlook;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.files.FileFailures;
 import io.totemic.ipc.ServedConfiguration;
 import io.totemic.journal.HostConditions;
 import io.totemic.log.NodeLoggers;
@@ -263,7 +264,8 @@ final class ReloadableFile implements ConfigurationFile {
                     protection.isOn() && !isEncrypted ? encryption.offer(protection, false) : Optional.empty();
             final Next read = new Next(next, WrittenKeys.read(file), isClusterChanged, firstKey.isPresent(), logging);
             final String keyName = firstKey.isPresent() ? firstKey.get() : keys.load(protection);
-            return new Reading.Ready(() -> apply(read), next.sharedText(keyName));
+            return new Reading.Ready(
+                    () -> apply(read), next.sharedText(keyName), !next.text().equals(running.text()));
         } catch (final ConfigException refused) {
             return new Reading.Refused(refused.getMessage());
         } catch (final StartFailure notPossible) {
@@ -271,7 +273,7 @@ final class ReloadableFile implements ConfigurationFile {
         } catch (final NoSuchFileException absent) {
             return new Reading.Refused(absent.getFile() + ": there is no such file");
         } catch (final IOException unreadable) {
-            return new Reading.Refused(file + ": cannot be read: " + unreadable.getMessage());
+            return new Reading.Refused(file + ": cannot be read: " + FileFailures.reasonOf(unreadable));
         }
     }
 

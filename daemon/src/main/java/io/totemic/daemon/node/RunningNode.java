@@ -13,6 +13,7 @@ import io.totemic.calls.OwnProps;
 import io.totemic.config.ClusterConfig;
 import io.totemic.config.ConfigEdition;
 import io.totemic.config.KeySource;
+import io.totemic.daemon.examination.FileExamination;
 import io.totemic.daemon.keys.RekeyFiles;
 import io.totemic.daemon.keys.RekeyRequestWatcher;
 import io.totemic.daemon.process.ExitStatus;
@@ -117,7 +118,7 @@ public final class RunningNode {
     public static RunningNode start(
             final Path file, final NodeId self, final ManagementSettings http, final Instrumentation instrumentation)
             throws StartFailure {
-        final ConfigEdition edition = NodeStart.load(file);
+        final ConfigEdition edition = FileExamination.require(file);
         final ReloadableFile reloadable = new ReloadableFile(file, edition);
         return start(
                 edition.config(),

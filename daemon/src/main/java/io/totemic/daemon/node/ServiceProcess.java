@@ -4,12 +4,10 @@
  */
 package io.totemic.daemon.node;
 
-import io.totemic.config.ClusterConfig;
 import io.totemic.ipc.RunDirectory;
 import io.totemic.ipc.linux.NotificationSocket;
 import io.totemic.ipc.linux.ThisProcess;
 import io.totemic.log.NodeLoggers;
-import io.totemic.protocol.crypto.CryptoModel;
 import io.totemic.totem.link.SharedFolder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,9 +8,11 @@ import io.totemic.config.ConfigEdition;
 import io.totemic.config.ConfigException;
 import io.totemic.config.NextStart;
 import io.totemic.config.ProtectionConfig;
+import io.totemic.daemon.examination.PathExamination;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.node.core.StartOutlook;
 import io.totemic.daemon.process.StartFailure;
+import io.totemic.files.FileFailures;
 import io.totemic.membership.StateFileException;
 import io.totemic.node.HostName;
 import io.totemic.protocol.crypto.ClusterKey;
@@ -82,7 +84,7 @@ final class StartFiles {
                 // The next process has descriptors of its own.
                 return Optional.empty();
             }
-            return Optional.of(StartOutlook.failure(file + " cannot be read (" + unreadable.getMessage()
+            return Optional.of(StartOutlook.failure(file + " cannot be read (" + FileFailures.reasonOf(unreadable)
                     + "); make it a file that this node can read"));
         }
         try {
@@ -100,7 +102,7 @@ final class StartFiles {
                     || !parsed.config()
                             .system()
                             .equals(outlook.running().config().system())) {
-                WrittenPaths.check(parsed.config());
+                PathExamination.require(parsed.config());
             }
             final List<Integer> keyIds = keyIdsOf(parsed.config().protection());
             return outlook.withAddressesOf(parsed, this::isHere).or(() -> outlook.with(parsed, keyIds, reason));

@@ -6,6 +6,7 @@ package io.totemic.daemon.node;
 
 import io.totemic.ByteGroup;
 import io.totemic.config.ClusterConfig;
+import io.totemic.daemon.examination.Report;
 import io.totemic.daemon.host.LocalNode;
 import io.totemic.daemon.logging.NodeLogging;
 import io.totemic.daemon.process.ExitStatus;
@@ -45,8 +46,12 @@ public final class WarmUpCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         final Path directory = Files.createTempDirectory("totemic-warm-up-");
         try {
-            final ClusterConfig config = ClusterConfig.fromText(text(directory, freePort()));
-            NodeStart.ofPlain(new String[] {"node", "--config", "corosync.conf", "--node-id", "1"});
+            final String text = text(directory, freePort());
+            final ClusterConfig config = ClusterConfig.fromText(text);
+            final Path file = Files.writeString(directory.resolve("corosync.conf"), text);
+            NodeStart.ofPlain(new String[] {"node", "--config", file.toString(), "--node-id", "1"})
+                    .examination()
+                    .inAdvance(1L, new Report());
             final NodeId self = LocalNode.of("the warm-up", config).named(1L);
             NodeLogging.configure(config.logging(), System.err);
             final FlightRecorder recorder =

@@ -7,6 +7,7 @@ package io.totemic.daemon.setup;
 import io.totemic.client.credentials.ClientFolder;
 import io.totemic.config.CorosyncConfParser;
 import io.totemic.config.KeySource;
+import io.totemic.daemon.examination.AddressExamination;
 import io.totemic.daemon.keys.KeyFile;
 import io.totemic.files.PrivateFiles;
 import io.totemic.storage.StateDirectory;
@@ -108,6 +109,10 @@ public final class SetupCommand implements Callable<Integer> {
         if (hosts.isEmpty() || Set.copyOf(hosts).size() < hosts.size()) {
             throw new IllegalArgumentException("name each host once");
         }
+        new AddressExamination(twin -> {
+                    throw new IllegalArgumentException(twin.sentence());
+                })
+                .examineTwins(hosts);
         if (port < 1 || port > PORT_MAX) {
             throw new IllegalArgumentException("--port is " + port + ", must be 1.." + PORT_MAX);
         }

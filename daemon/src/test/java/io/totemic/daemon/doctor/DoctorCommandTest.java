@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.totemic.daemon.Daemon;
 import io.totemic.daemon.LoneNode;
+import io.totemic.daemon.examination.Examination;
+import io.totemic.daemon.node.NodeStart;
+import io.totemic.management.ManagementSettings;
 import io.totemic.membership.StateFiles;
 import io.totemic.protocol.ClusterId;
 import io.totemic.protocol.NodeId;
@@ -58,10 +61,33 @@ final class DoctorCommandTest {
                         + "nodelist {\nnode {\nnodeid: 1\nring0_addr: 127.0.0.1\nring1_addr: 127.0.1.1\n}\n}\n");
     }
 
+    private void examine(final Path file, final Long nodeId) {
+        new Examination(file, ManagementSettings.parse(NodeStart.DEFAULT_HTTP).access(), true)
+                .inAdvance(nodeId, diagnosis)
+                .ifPresent(new StartTrial(diagnosis, file, new HostProcesses(root))::examine);
+    }
+
+    @Test
+    void shouldNameAnAddressThatNoInterfaceHas() throws IOException {
+        final Path file = config("secauth: off", LoneNode.freeUdpPort());
+
+        examine(Files.writeString(file, Files.readString(file).replace("127.0.0.1", "198.51.100.1")), 1L);
+
+        assertThat(said.toString()).containsPattern("OBSTACLE +ports .*no interface of this host has 198.51.100.1");
+    }
+
+    @Test
+    void shouldPrintTheNodelistForMembers() throws IOException {
+        examine(
+                write("old", "totem {\nversion: 2\nsecauth: off\ninterface {\nmember {\nmemberaddr: n1\n}\n}\n}\n"),
+                1L);
+
+        assertThat(said.toString()).contains("\nnodelist {\n    node {\n        nodeid: 1\n        ring0_addr: n1\n");
+    }
+
     @Test
     void shouldAcceptAGoodNodeAndChangeNothing() throws IOException {
-        new NodeExamination(diagnosis, config("secauth: off", LoneNode.freeUdpPort()), new HostProcesses(root))
-                .examine(null);
+        examine(config("secauth: off", LoneNode.freeUdpPort()), null);
 
         assertThat(diagnosis.conclude()).as("%s", said).isZero();
         assertThat(said.toString()).containsPattern("WARNING +file .*ring1_addr.*\n +remedy: .*do not use multicast");
@@ -111,11 +137,11 @@ final class DoctorCommandTest {
         final Path file = config("secauth: off", LoneNode.freeUdpPort());
         Files.writeString(
                 file, Files.readString(file) + "resources {\nwatchdog_device: " + write("device", "") + "\n}\n");
-        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        examine(file, null);
         assertThat(said.toString()).doesNotContain("watchdog");
 
         Files.delete(root.resolve("device"));
-        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        examine(file, null);
         assertThat(said.toString()).containsPattern("WARNING +watchdog .*device does not exist");
     }
 
@@ -126,14 +152,14 @@ final class DoctorCommandTest {
         final String second = "nodelist {\nnode {\nnodeid: 2\nring0_addr: 127.0.0.2\n}";
         Files.writeString(file, Files.readString(file).replace("nodelist {", second) + "quorum {\n" + line + "\n}\n");
 
-        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(1L);
+        examine(file, 1L);
 
         assertThat(diagnosis.conclude()).as("%s", said).isEqualTo(status);
     }
 
     @Test
     void shouldNameTheLineOfAMistake() throws IOException {
-        new NodeExamination(diagnosis, config("token: soon", 5405), new HostProcesses(root)).examine(null);
+        examine(config("token: soon", 5405), null);
 
         assertThat(said.toString()).containsPattern("OBSTACLE +file .*:3: totem.token");
     }
@@ -147,7 +173,7 @@ final class DoctorCommandTest {
                 write("usr/sbin/pacemakerd", "#!/bin/sh\necho Pacemaker " + version),
                 PosixFilePermissions.fromString("rwx------"));
 
-        new HostExamination(diagnosis, root).examineNeighbours();
+        new NeighbourExamination(diagnosis, root).examineNeighbours();
 
         assertThat(said.toString()).contains("OBSTACLE  sbd", "OBSTACLE  dlm").containsPattern(verdict + " +pacemaker");
     }
@@ -156,8 +182,7 @@ final class DoctorCommandTest {
     void shouldFindDamagedState() throws IOException {
         write("state/roster_1", "not a roster");
 
-        new NodeExamination(diagnosis, config("secauth: off", LoneNode.freeUdpPort()), new HostProcesses(root))
-                .examine(null);
+        examine(config("secauth: off", LoneNode.freeUdpPort()), null);
 
         assertThat(said.toString()).containsPattern("OBSTACLE +state .*roster_1");
     }
@@ -185,7 +210,7 @@ final class DoctorCommandTest {
                         new RosterRecord(1, roster, Optional.empty(), new Identity(new ClusterId(7), 4, true, false)),
                         "shop");
 
-        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
+        examine(file, null);
 
         assertThat(said.toString()).containsPattern(finding);
         assertThat(diagnosis.conclude()).isEqualTo(status);
@@ -206,8 +231,8 @@ final class DoctorCommandTest {
                         + "\n}\n}\n");
         write("etc/default/corosync", "OPTIONS=\"\"\n#JAVA_HOME=/a\nJAVA_HOME=/b\n");
 
-        new NodeExamination(diagnosis, file, new HostProcesses(root)).examine(null);
-        new HostExamination(diagnosis, root).examineServiceOptions();
+        examine(file, null);
+        new NeighbourExamination(diagnosis, root).examineServiceOptions();
 
         assertThat(said.toString()).contains("is a directory", "JAVA_HOME=/b").containsOnlyOnce("WARNING   service");
     }

@@ -57,7 +57,8 @@ final class ResidentCodeTest {
                                 || ResidentCode.OF_JDK.contains(part.substring(0, part.indexOf('/'))));
             } finally {
                 service.destroy();
-                assertThat(service.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+                assertThat(service.waitFor(DEADLINE.toSeconds(), TimeUnit.SECONDS))
+                        .isTrue();
             }
         }
     }
@@ -66,7 +67,9 @@ final class ResidentCodeTest {
         Files.writeString(
                 home.resolve("corosync.conf"),
                 LoneNode.text(home.resolve("state"), LoneNode.freeUdpPort())
-                                .replace("nodelist {", "nodelist {\nnode {\nnodeid: 2\nring0_addr: 127.0.0.1:" + portOfPeer + "\n}")
+                                .replace(
+                                        "nodelist {",
+                                        "nodelist {\nnode {\nnodeid: 2\nring0_addr: 127.0.0.1:" + portOfPeer + "\n}")
                         + "totemic {\ncorosync_clients: no\n}\n");
         return Launcher.command(
                         home,

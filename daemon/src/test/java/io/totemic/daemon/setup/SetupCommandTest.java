@@ -103,6 +103,7 @@ final class SetupCommandTest {
     @ParameterizedTest
     @CsvSource({
         "setup a b A, each host once",
+        "setup localhost 127.0.0.1, localhost and 127.0.0.1 are the same address",
         "setup https://a b c, without a scheme",
         "setup a:7627, without a scheme or a port",
         "setup ../a, must be the name",

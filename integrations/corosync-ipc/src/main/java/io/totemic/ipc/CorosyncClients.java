@@ -15,6 +15,8 @@ import io.totemic.ipc.linux.Host;
 import io.totemic.ipc.linux.Users;
 import io.totemic.protocol.QuorumLease;
 import io.totemic.spi.NodeServices;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +40,22 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 public final class CorosyncClients {
 
+    private static final Path FILE_SOCKETS = Path.of("/etc/libqb/force-filesystem-sockets");
+
     private CorosyncClients() {}
 
     /** Why clients cannot be served on this host, as the rest of a sentence; empty if they can. */
     public static Optional<String> missing() {
-        return Host.missing();
+        return Host.missing().or(CorosyncClients::otherSockets);
+    }
+
+    /** The folder of those files is chosen when libqb is built, and nothing on a host tells it. */
+    private static Optional<String> otherSockets() {
+        return Files.exists(FILE_SOCKETS)
+                ? Optional.of(
+                        FILE_SOCKETS + " makes them look for socket files, which this node does not have; remove it"
+                                + " while Pacemaker is stopped")
+                : Optional.empty();
     }
 
     /**
@@ -80,7 +93,7 @@ public final class CorosyncClients {
             final ServedConfiguration configuration,
             final NodeControl control,
             final String prefix) {
-        final Optional<String> missing = Host.missing();
+        final Optional<String> missing = missing();
         if (missing.isPresent()) {
             return CompletableFuture.failedFuture(new UnsupportedOperationException(missing.get()));
         }

@@ -136,8 +136,8 @@ public record AeronLinkSettings(
                         .sum();
     }
 
-    /** The same, rounded up. */
-    long neededMebibytes() {
+    /** The space that the network buffers take, rounded up. */
+    public long neededMebibytes() {
         return -Math.floorDiv(-neededBytes(), 1024L * 1024);
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /** What the system knows about this process. */
 public final class ThisProcess {
@@ -43,22 +44,46 @@ public final class ThisProcess {
      */
     public static void lockMemory() throws IOException {
         if (LibC.mlockall(LibC.MCL_CURRENT_AND_FUTURE | LibC.MCL_ONFAULT) != 0) {
-            throw new IOException("the system refuses it (errno " + LibC.errno() + ")");
+            throw refusal();
         }
     }
 
     /**
-     * Replaces this process by a new JVM with the same command line and process id. Returns only by an exception.
+     * The command line of this process. ISO 8859-1 keeps each byte as it is.
+     *
+     * @throws IOException if the system does not tell it
+     */
+    public static List<String> arguments() throws IOException {
+        final String line = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.ISO_8859_1);
+        return List.of(line.substring(0, line.length() - 1).split("\0", -1));
+    }
+
+    /**
+     * Replaces this process by a new JVM with the same process id, which inherits the open descriptors. Returns only by
+     * an exception.
+     *
+     * @throws IOException if the system refuses it
+     */
+    public static void replaceBy(final List<String> arguments) throws IOException {
+        LibC.execv(
+                System.getProperty("java.home") + "/bin/java",
+                new StringArray(arguments.toArray(String[]::new), "ISO-8859-1"));
+        throw refusal();
+    }
+
+    /**
+     * The same with its own command line, and without its descriptors.
      *
      * @throws IOException if the system refuses it, as Linux before 5.11 does
      */
     public static void startAgain() throws IOException {
-        // ISO 8859-1 keeps each byte as it is.
-        final String line = Files.readString(Path.of("/proc/self/cmdline"), StandardCharsets.ISO_8859_1);
-        final String[] arguments = line.substring(0, line.length() - 1).split("\0", -1);
-        if (LibC.syscall(CLOSE_RANGE, 3, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC, 0, 0, 0) == 0) {
-            LibC.execv(System.getProperty("java.home") + "/bin/java", new StringArray(arguments, "ISO-8859-1"));
+        if (LibC.syscall(CLOSE_RANGE, 3, Integer.MAX_VALUE, CLOSE_RANGE_CLOEXEC, 0, 0, 0) != 0) {
+            throw refusal();
         }
-        throw new IOException("the system refuses it (errno " + LibC.errno() + ")");
+        replaceBy(arguments());
+    }
+
+    private static IOException refusal() {
+        return new IOException("the system refuses it (errno " + LibC.errno() + ")");
     }
 }

@@ -4,10 +4,7 @@
  */
 package io.totemic.daemon.doctor;
 
-import io.totemic.daemon.host.TrustedPath;
-import io.totemic.ipc.CorosyncClients;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -15,62 +12,17 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * The checks of {@code totemic doctor} that do not depend on the configuration.
+ * The checks of {@code totemic doctor} for the programs around the node, which a switch from Corosync concerns.
  *
  * @param root the root of the host's files
  */
-record HostExamination(Diagnosis diagnosis, Path root) {
-    private static final long MEBIBYTE = 1024 * 1024;
-    private static final long MEMORY_MIB = 512;
-    private static final long SHARED_MEMORY_MIB = 128;
+record NeighbourExamination(Diagnosis diagnosis, Path root) {
     private static final Pattern VERSION = Pattern.compile("Pacemaker (\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})");
 
     /** The first release that keeps ring sequences in 64 bits. */
     private static final int[] OLDEST_PACEMAKER = {2, 0, 4};
-
-    void examineJava() {
-        final List<String> lacking = Stream.of("java.management", "java.naming", "java.xml", "jdk.unsupported")
-                .filter(name -> ModuleLayer.boot().findModule(name).isEmpty())
-                .toList();
-        final String java = Runtime.version() + " in " + System.getProperty("java.home");
-        if (lacking.isEmpty()) {
-            diagnosis.fine("java", java);
-        } else {
-            diagnosis.obstacle("java", java + " lacks the modules " + lacking, "install a complete headless JRE");
-        }
-        HostProcesses.lines(root.resolve("proc/meminfo")).stream()
-                .filter(line -> line.startsWith("MemAvailable:"))
-                .map(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
-                .filter(freeMib -> freeMib < MEMORY_MIB)
-                .forEach(freeMib -> diagnosis.warning(
-                        "java",
-                        freeMib + " MiB of memory are available",
-                        "free " + MEMORY_MIB + " MiB: a node is never swapped out"));
-    }
-
-    void examineMounts() {
-        final Optional<String> missing = CorosyncClients.missing();
-        final long freeMib = root.resolve("dev/shm").toFile().getUsableSpace() / MEBIBYTE;
-        if (missing.isPresent()) {
-            diagnosis.obstacle(
-                    "mounts",
-                    "clients cannot be served: " + missing.get(),
-                    "use Linux with glibc, a writable /dev/shm with room, and Totemic in a folder that is not noexec");
-        } else if (freeMib < SHARED_MEMORY_MIB) {
-            diagnosis.warning(
-                    "mounts",
-                    "/dev/shm has " + freeMib + " MiB free, which Pacemaker's connections may use up",
-                    "mount -o remount,size=512M /dev/shm, and the same in /etc/fstab");
-        } else {
-            diagnosis.fine("mounts", "native code can be loaded, and /dev/shm has " + freeMib + " MiB free");
-        }
-        if (TrustedPath.isRoot() && !Files.isWritable(root.resolve("run"))) {
-            diagnosis.obstacle("mounts", "/run is not writable", "mount a tmpfs there");
-        }
-    }
 
     /** Programs that do not bear a pause of the cluster engine, or this engine. */
     void examineNeighbours() throws InterruptedException {
@@ -112,7 +64,8 @@ record HostExamination(Diagnosis diagnosis, Path root) {
         for (final Path file : List.of(root.resolve("etc/default/corosync"), root.resolve("etc/sysconfig/corosync"))) {
             HostProcesses.lines(file).stream()
                     .filter(line ->
-                            line.matches("\\s*((COROSYNC_)?OPTIONS|COROSYNC_MAIN_CONFIG_FILE|JAVA_HOME|STATE_DIRECTORY)"
+                            line.matches("\\s*((COROSYNC_)?OPTIONS|COROSYNC_MAIN_CONFIG_FILE|JAVA_HOME|STATE_DIRECTORY"
+                                    + "|TOTEMIC_JAVA_OPTS)"
                                     + "=[\"']?[^\"'].*"))
                     .forEach(line -> diagnosis.warning(
                             "service",

@@ -2,7 +2,7 @@
  * Copyright 2026 the Totemic authors.
  * SPDX-License-Identifier: Apache-2.0
  */
-package io.totemic.daemon.doctor;
+package io.totemic.daemon.examination;
 
 import io.totemic.config.WrittenKeys;
 import io.totemic.protocol.Shown;
@@ -13,18 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The checks of {@code totemic doctor} for IPv4 and IPv6: all nodes of a link need one family, and a name with both
+ * Examines IPv4 and IPv6: all nodes of a link need one family, and a name with both
  * should not lead to another network than with Corosync.
  *
  * @param ipVersion what Corosync makes of {@code totem.ip_version}: ipv4, ipv6, ipv4-6 or ipv6-4
  */
-record FamilyExamination(Diagnosis diagnosis, String ipVersion) {
+record FamilyExamination(Findings findings, String ipVersion) {
 
     /** For a file with these keys. Source of the defaults: corosync.conf(5), ip_version. */
-    static FamilyExamination of(final Diagnosis diagnosis, final Map<String, WrittenKeys.Value> keys) {
+    static FamilyExamination of(final Findings findings, final Map<String, WrittenKeys.Value> keys) {
         final boolean isUdp = written(keys, "totem.transport").equals(Optional.of("udp"));
-        return new FamilyExamination(
-                diagnosis, written(keys, "totem.ip_version").orElse(isUdp ? "ipv4" : "ipv6-4"));
+        return new FamilyExamination(findings, written(keys, "totem.ip_version").orElse(isUdp ? "ipv4" : "ipv6-4"));
     }
 
     private static Optional<String> written(final Map<String, WrittenKeys.Value> keys, final String key) {
@@ -42,14 +41,14 @@ record FamilyExamination(Diagnosis diagnosis, String ipVersion) {
         final boolean prefersIpv6 = ipVersion.startsWith("ipv6");
         resolved.forEach((host, addresses) -> {
             if (firstOf(addresses, isIpv6).isEmpty()) {
-                diagnosis.obstacle(
+                findings.obstacle(
                         "ports",
                         "link " + link + " mixes IPv4 and IPv6: this node has " + Shown.address(own)
                                 + ", and cannot reach " + host,
                         "give all nodes addresses of one family in ring" + link + "_addr");
             } else if (addresses.contains(own) && prefersIpv6 != isIpv6) {
                 firstOf(addresses, prefersIpv6)
-                        .ifPresent(other -> diagnosis.warning(
+                        .ifPresent(other -> findings.warning(
                                 "ports",
                                 host + " has addresses of both families: on link " + link + " Totemic uses "
                                         + Shown.address(own) + ", where Corosync uses " + Shown.address(other)
