@@ -17,6 +17,7 @@ import time
 import urllib.request
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 from pathlib import Path
 from typing import Callable
 
@@ -72,7 +73,7 @@ class Cluster:
         for node in NODES:
             options = f"size={mebibytes}m,mode=700"
             subprocess.run(["mount", "-t", "tmpfs", "-o", options, "tmpfs", self.state(node)], check=True)
-            self._ends.callback(subprocess.run, ["umount", "--lazy", self.state(node)])
+            self._ends.callback(subprocess.check_call, ["umount", "--lazy", self.state(node)])
 
     def limit_memory(self, mebibytes: int) -> None:
         first_version = re.search(r"memory:(.*)", Path("/proc/self/cgroup").read_text())
@@ -80,7 +81,7 @@ class Cluster:
         for node in NODES:
             group = self._groups[node] = parent / f"totemic-{os.getpid()}-{node}"
             group.mkdir()
-            self._ends.callback(await_that, "the control group is removed", lambda g=group: is_removed(g), 20)
+            self._ends.callback(await_that, "the control group is removed", partial(is_removed, group), 20)
             (group / ("memory.limit_in_bytes" if first_version else "memory.max")).write_text(str(mebibytes << 20))
 
     def start(self) -> None:
@@ -154,19 +155,18 @@ def another_program(cluster: Cluster) -> Iterator[None]:
 
 
 def writers_of(client: totemic.Client, turn: str) -> list[Callable[[int], object]]:
-    """Each has a state of its own, whose limit is more than the cluster can hold."""
+    """Each has a state of its own."""
     value = os.urandom(VALUE_BYTES)
-    writers: list[Callable[[int], object]] = []
-    for name in ("first", "second"):
+
+    def named(name: str) -> list[Callable[[int], object]]:
         entries, jobs, events = client.map(name), client.queue(name), client.topic(name)
-        writers += [
-            lambda i, to=entries: to.put(f"{turn} {i}", value),  # type: ignore[misc]
-            lambda i, to=jobs: to.put(value, id=f"{turn} {i}"),  # type: ignore[misc]
-            lambda _, to=events: to.publish(value),  # type: ignore[misc]
+        return [
+            lambda i: entries.put(f"{turn} {i}", value),
+            lambda i: jobs.put(value, id=f"{turn} {i}"),
+            lambda _: events.publish(value),
         ]
-        events.publish(b"")
-        events.set_limit(256 << 20)
-    return writers
+
+    return named("first") + named("second")
 
 
 def fill(write: Callable[[int], object], cause: str) -> int:
@@ -200,7 +200,7 @@ def work_while_full(cluster: Cluster, entries: int) -> None:
             for i in range(entries):
                 first.put(f"old {i}", value)
         expect(first.size() == entries, "the map has all entries")
-        expect(all(found == value for _, found in first.items()), "each entry has its last value")
+        expect(all(entry.value == value for _, entry in first.items()), "each entry has its last value")
         with client.lock("nightly"):
             say(f"replaced {entries} values three times, read them, and took a lock")
     backup = cluster.work / f"backup-{time.monotonic_ns()}"
@@ -217,13 +217,16 @@ def make_room(cluster: Cluster, jobs: int) -> None:
         with queue.consume(lambda _: None, slots=8):
             await_that("all jobs are done", lambda: queue.counts().ready + queue.counts().claimed == 0)
         for write in writers_of(client, "new"):
-            await_that("a write is made again", lambda to=write: is_made(to), 10)  # type: ignore[misc]
+            await_that("a write is made again", partial(is_made, write), 10)
     say("removed entries, events and jobs, and wrote to each state again")
 
 
 def check(cluster: Cluster, cause: str) -> None:
     cluster.start()
     with cluster.client() as client, ThreadPoolExecutor(6) as threads:
+        for name in ("first", "second"):
+            client.topic(name).publish(b"")
+            client.topic(name).set_limit(256 << 20)
         made = list(threads.map(lambda write: fill(write, cause), writers_of(client, "old")))
     say(f"all refuse for the {cause} after {sum(made) * VALUE_BYTES >> 20} MiB: {made}")
     expect(min(made) > 0, "each state has got data")

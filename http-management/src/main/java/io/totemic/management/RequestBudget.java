@@ -47,7 +47,10 @@ final class RequestBudget extends AllDirectives {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int IN_LINE_MAX = 16;
     private static final int BODY_BYTES = 128 * 1024;
-    private static final int LISTENER_BYTES = 24 * 1024;
+
+    /** With its connection, which never gives way: listeners must be refused before they take the room of probes. */
+    private static final int LISTENER_BYTES = 56 * 1024;
+
     private static final int DOWNLOAD_BYTES = 1024 * 1024;
     private static final int SLICE_BYTES = 16 * 1024;
 

@@ -259,7 +259,8 @@ final class ClientBudgetsTest {
         } while (clients.get(clients.size() - 1).errno() == 0);
 
         assertThat(clients.get(clients.size() - 1).errno()).isEqualTo(ERRNO_TRY_AGAIN);
-        assertThat(budget.usage().usedBytes()).isEqualTo(4 * MIB);
+        // The first eight connections count as small requests, and the others have half of what those leave.
+        assertThat(budget.usage().usedBytes()).isEqualTo(4 * MIB + MIB / 4);
     }
 
     private static byte[] random(final int length) {
