@@ -39,7 +39,17 @@ class Relay:
         self.is_cut = False
         self.loses_once: bytes | None = None
         self.leaving_connections = 0
+        self._ends: list[socket.socket] = []
         threading.Thread(target=self._accept, daemon=True).start()
+
+    def break_connections(self) -> None:
+        for each in self._ends:
+            with contextlib.suppress(OSError):
+                each.shutdown(socket.SHUT_RDWR)
+
+    def end(self) -> None:
+        self.listener.shutdown(socket.SHUT_RDWR)
+        self.break_connections()
 
     def _accept(self) -> None:
         with contextlib.suppress(OSError):
@@ -50,6 +60,7 @@ class Relay:
                     threading.Thread(target=self._refuse, args=(client,), daemon=True).start()
                     continue
                 ends = (client, socket.create_connection(self._keeper))
+                self._ends += ends
                 for pair in (ends, ends[::-1]):
                     threading.Thread(target=self._copy, args=pair, daemon=True).start()
 

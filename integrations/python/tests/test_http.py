@@ -6,7 +6,6 @@ from __future__ import annotations
 
 import contextlib
 import socket
-import ssl
 import threading
 import time
 import unittest
@@ -14,6 +13,7 @@ import unittest.mock
 from typing import Any
 
 from totemic._connections import Connections
+from totemic._files import Trust
 from totemic._http import Server
 
 DONE = b'HTTP/1.1 200 OK\r\nContent-Length: 17\r\n\r\n{"answer":"done"}'
@@ -42,7 +42,7 @@ class HttpTest(unittest.TestCase):
 
     def server(self) -> Server:
         url = f"http://localhost:{self.listener.getsockname()[1]}"
-        server = Server(url, ssl.create_default_context, lambda: "token", is_only=False)
+        server = Server(url, Trust(None).context, lambda: "token", is_only=False)
         self.addCleanup(server.connections.close)
         return server
 

@@ -9,7 +9,7 @@ import random
 import socket
 import threading
 
-from ._base import now, start_thread
+from ._base import NoThreadError, now, start_thread
 
 # A name server that is down answers nothing for many seconds.
 _FRESH_WITHIN = 0.2
@@ -21,6 +21,11 @@ def is_loopback(host: str) -> bool:
         return ipaddress.ip_address(host).is_loopback
     except ValueError:
         return host == "localhost"
+
+
+def is_strict(host: str) -> bool:
+    """Whether TLS may name this host to the server. Java ends a handshake with a name such as shop_keeper."""
+    return ":" in host or not any("_" in label or label.strip("-") != label for label in host.split("."))
 
 
 class Addresses:
@@ -55,9 +60,13 @@ class Addresses:
 
     def _refresh(self) -> None:
         with self._changed:
-            if not self._is_looking:
+            if self._is_looking:
+                return
+            try:
                 start_thread("names", self._look_up)
                 self._is_looking, self._asked = True, now()
+            except NoThreadError as refused:
+                self._failure = str(refused)
 
     def _look_up(self) -> None:
         found, failure = [], ""

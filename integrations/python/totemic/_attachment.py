@@ -12,7 +12,7 @@ import threading
 import time
 from collections.abc import Iterator
 
-from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, now
+from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, NoThreadError, now
 from ._errors import NotDoneError, checked, is_passing, reason_of
 from ._heartbeats import Heartbeats
 from ._http import Server
@@ -117,7 +117,6 @@ class Attachment(Standing):
             self._last = Found(server, opened["node"])
             self._backoff = 1
             self.obstacles.clear()
-            Heartbeats(self, self.place)
             self.changed.notify_all()
         LOG.info("Attached to node %d at %s", opened["node"], server.url)
 
@@ -147,6 +146,12 @@ class Attachment(Standing):
                     # A node that takes the session and fails its first heartbeat must not be asked without a pause.
                     self.troubled.wait(0 if place.last_status else PAUSE)
                     continue
+                if place and place.sender is None:
+                    if self._start_heartbeats(place):
+                        place.answer_due = now() + OVERDUE
+                    else:
+                        self.troubled.wait(PAUSE)
+                    continue
                 if place and now() < (due := self._search_due(place)):
                     search = None
                     if not (place.is_well() and scout.is_due(place)):
@@ -163,6 +168,14 @@ class Attachment(Standing):
                 return ended_because
         return "the client is closed"
 
+    def _start_heartbeats(self, place: Place) -> bool:
+        try:
+            Heartbeats(self, place)
+        except NoThreadError as refused:
+            self.obstacles[place.server.url] = str(refused)
+            return False
+        return True
+
     def _search_due(self, place: Place) -> float:
         """When to look again. A late heartbeat is first repeated, which costs a node far less than a move does."""
         if now() < place.answer_due:
@@ -171,8 +184,7 @@ class Attachment(Standing):
             place.repeated = now()
             self.patience.on_silence()
             self.obstacles[place.server.url] = f"{place.server.url}: it does not answer"
-            if place.server.connections.has_idle(place.node):
-                Heartbeats(self, place)
+            if place.server.connections.has_idle(place.node) and self._start_heartbeats(place):
                 place.search_due = min(place.search_due, now() + _REPEATED_FOR)
             else:
                 place.search_due = now()
@@ -190,7 +202,8 @@ class Attachment(Standing):
             patience = min(now() - began, session.contact + self.timeout / 2 - now())
             self.changed.wait_for(lambda: place is not None and now() < place.answer_due, patience)
             if now() < place.answer_due and not place.must_leave:
-                return None if found.node == place.node or now() < place.search_due else found
+                # Another server may be a way to the same node that still works.
+                return None if found == self._last or now() < place.search_due else found
             return found
 
     def _move(self, session: Session, to: Found) -> str | None:

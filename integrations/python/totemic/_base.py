@@ -26,7 +26,16 @@ def require(is_right: bool, name: str, value: object, kind: str) -> None:
         raise TypeError(f"{name} must be {kind}, and not of type {type(value).__name__}")
 
 
+class NoThreadError(OSError):
+    """Passes like a refused connection, so whoever starts a thread tries again later."""
+
+
 def start_thread(name: str, work: Callable[[], object]) -> threading.Thread:
     thread = threading.Thread(target=work, name="totemic-" + name, daemon=True)
-    thread.start()
+    try:
+        thread.start()
+    except RuntimeError as refused:
+        raise NoThreadError(
+            f"this process may start no thread, see its limits on processes and memory: {refused}"
+        ) from None
     return thread

@@ -15,7 +15,7 @@ import time
 from collections.abc import Sequence
 
 from ._attachment import Attachment
-from ._base import CALL_MAX, OVERDUE, PAUSE, Json, now, start_thread
+from ._base import CALL_MAX, OVERDUE, PAUSE, Json, NoThreadError, now, start_thread
 from ._claims import LockClaim, table_of
 from ._context import Context
 from ._errors import NotDoneError, reason_of
@@ -95,7 +95,10 @@ class Client:
         ]
         attachment = self._attachment = Attachment(self._servers, self.name, session_timeout)
         self._context = Context(attachment, timeout, prefix + "/" if prefix[-1:].isalnum() else prefix)
-        start_thread("session", attachment.run)
+        try:
+            start_thread("session", attachment.run)
+        except NoThreadError as refused:
+            raise NotDoneError(str(refused)) from None
         with attachment.changed:
             attachment.changed.wait_for(lambda: attachment.session or attachment.is_denied, timeout)
             if attachment.session is None:

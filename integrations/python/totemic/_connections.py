@@ -17,7 +17,7 @@ import threading
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
-from ._addresses import Addresses
+from ._addresses import Addresses, is_strict
 from ._base import now, start_thread
 
 _IDLE_MAX = 8
@@ -29,6 +29,9 @@ _HANDSHAKE_MAX = 10.0
 _SILENT_AFTER = 0.5
 _SLOW_AFTER = 1.5
 _KEPT_OPEN_EVERY = 20.0
+
+# Gives a context that checks the name of the server, or only the issuer of its certificate.
+Tls = Callable[[bool], ssl.SSLContext]
 
 
 class _Response(http.client.HTTPResponse):
@@ -89,8 +92,16 @@ class _Opening:
     failure: Exception | None = None
 
 
+def _check_exact_name(line: ssl.SSLSocket, name: str) -> None:
+    names: Any = (line.getpeercert() or {}).get("subjectAltName", ())
+    if not any(kind == "DNS" and each.lower() == name for kind, each in names):
+        raise ssl.SSLCertVerificationError(
+            ssl.SSL_ERROR_SSL, f"it lacks DNS:{name}, and no wildcard counts for a name that is no strict host name"
+        )
+
+
 class Connections:
-    def __init__(self, host: str, port: int, tls: Callable[[], ssl.SSLContext] | None, is_only_server: bool) -> None:
+    def __init__(self, host: str, port: int, tls: Tls | None, is_only_server: bool) -> None:
         self._host = host
         self._port = port
         self._tls = tls
@@ -207,12 +218,18 @@ class Connections:
             line.settimeout(_HANDSHAKE_MAX)
             if not self._tls:
                 return line
-            context = self._tls()
+            name = self._host.removesuffix(".")
+            context = self._tls(is_strict(name))
             # A session from before a change of the CA file would skip the check of the certificate.
             of_ticket, ticket = self._tickets.get(address, (None, None))
-            return context.wrap_socket(
-                line, server_hostname=self._host, session=ticket if of_ticket is context else None
+            line = secure = context.wrap_socket(
+                line,
+                server_hostname=name if context.check_hostname else None,
+                session=ticket if of_ticket is context else None,
             )
+            if not context.check_hostname:
+                _check_exact_name(secure, name)
+            return line
         except Exception:
             line.close()
             raise

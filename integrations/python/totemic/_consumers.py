@@ -6,13 +6,14 @@ from __future__ import annotations
 
 import contextlib
 import inspect
+import itertools
 import math
 import threading
 import time
 from dataclasses import dataclass, field
 from typing import Any, Callable
 
-from ._base import CALL_MAX, LOG, OVERDUE, Json, now, start_thread
+from ._base import CALL_MAX, LOG, OVERDUE, PAUSE, Json, NoThreadError, now, start_thread
 from ._claims import JobClaim
 from ._errors import NotDoneError, RejectJobError, is_passing
 from ._session import Enrolment
@@ -72,7 +73,11 @@ class Consumer:
         self._handlers: set[threading.Thread] = set()
         self._is_closed = False
         self._enrolment = self._enrol()
-        start_thread("consumer", self._run)
+        try:
+            start_thread("consumer", self._run)
+        except NoThreadError as refused:
+            self._drop(self._enrolment)
+            raise NotDoneError(str(refused)) from None
 
     def close(self, timeout: float = 30) -> None:
         """Takes no more jobs, and waits up to `timeout` seconds for the running ones. The rest are lost."""
@@ -85,7 +90,7 @@ class Consumer:
             enrolment.fields["slots"] = 0
         if threading.current_thread() in self._handlers:
             # The job of this handler must end first.
-            start_thread("close", lambda: self.close(timeout))
+            self._attachment.start_soon("close", lambda: self.close(timeout))
             return
         if not enrolment.is_over():
             with contextlib.suppress(NotDoneError):
@@ -161,20 +166,32 @@ class Consumer:
 
     def _on_news(self, enrolment: Enrolment, news: Json) -> None:
         enrolment.after = news["last"]
+        jobs = {}
         for each in news["jobs"]:
             claim = enrolment.jobs[each["number"]] = JobClaim(each["id"], each["token"])
-            job = Job(claim.id, each["value"], each["attempt"], claim.token, enrolment, claim)
-            self._begin(job, each["number"])
+            jobs[each["number"]] = Job(claim.id, each["value"], each["attempt"], claim.token, enrolment, claim)
         for number in news["lost"]:
             if number in enrolment.jobs:
                 enrolment.jobs[number].is_taken = True
+        # A move lists all these jobs, also while one of them waits for its thread.
+        for number, job in jobs.items():
+            self._begin(job, number)
 
     def _begin(self, job: Job, number: int) -> None:
-        self._handlers.add(start_thread("job", lambda: self._work(job, number)))
+        for attempt in itertools.count():
+            try:
+                self._handlers.add(start_thread("job", lambda: self._work(job, number)))
+                return
+            except NoThreadError as refused:
+                if attempt == 0:
+                    LOG.warning("Job %s of queue %s is waiting: %s", job.id, self._queue.name, refused)
+            self._attachment.changed.wait(PAUSE)
+            if job._enrolment.is_over():
+                return
 
     def _work(self, job: Job, number: int) -> None:
         enrolment = job._enrolment
-        # The thread that has begun this one may still be noting that the job is lost.
+        # The thread that has begun this one may not have noted it as a handler yet.
         with self._attachment.changed:
             ending: Json = {"ending": "FAILED", "error": "the handler has ended its thread"}
         try:

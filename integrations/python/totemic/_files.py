@@ -5,6 +5,7 @@
 from __future__ import annotations
 
 import base64
+import json
 import os
 import re
 import ssl
@@ -17,20 +18,17 @@ FilePath = Union[str, "os.PathLike[str]"]
 _FILE_BYTES_MAX = 1 << 22
 
 
-def _text_of(path: FilePath) -> str:
-    """Reads UTF-8, or UTF-16 as PowerShell writes it, without byte order marks."""
+def _content_of(path: FilePath) -> bytes:
     with open(path, "rb") as file:
-        content = file.read(_FILE_BYTES_MAX)
-    is_little = content[:2] == b"\xff\xfe" or content[1:2] == b"\0"
-    is_big = content[:2] == b"\xfe\xff" or content[:1] == b"\0"
-    return content.decode("utf-16-le" if is_little else "utf-16-be" if is_big else "utf-8", "replace").replace(
-        "\ufeff", ""
-    )
+        return file.read(_FILE_BYTES_MAX)
 
 
 def lines_of(path: FilePath) -> list[str]:
     """The lines that have more than a comment."""
-    lines = (re.sub(r"(^|\s)#.*", "", line).strip() for line in _text_of(path).splitlines())
+    content = _content_of(path)
+    # Files that were joined have byte order marks in the middle too.
+    text = content.decode(json.detect_encoding(content), "replace").replace("\ufeff", "")
+    lines = (re.sub(r"(^|\s)#.*", "", line).strip() for line in text.splitlines())
     return [line for line in lines if line]
 
 
@@ -41,33 +39,34 @@ class Trust:
         self._path = path
         self._guard = threading.Lock()
         self._content = b""
-        self._context: ssl.SSLContext | None = None
+        self._contexts: dict[bool, ssl.SSLContext] = {}
 
-    def context(self) -> ssl.SSLContext:
+    def context(self, checks_name: bool = True) -> ssl.SSLContext:
         with self._guard:
-            if self._context is None:
-                self._context = self._read()
+            if not self._contexts:
+                self._use(_content_of(self._path) if self._path else b"")
             elif self._path and os.path.isfile(self._path):
                 try:
-                    self._context = self._read()
+                    if (content := _content_of(self._path)) != self._content:
+                        self._use(content)
                 except (OSError, ValueError) as unusable:
                     LOG.debug("The last certificates stay, because %s", unusable)
-            return self._context
+            if checks_name not in self._contexts:
+                self._contexts[checks_name] = self._context_of(self._content, checks_name)
+            return self._contexts[checks_name]
 
-    def _read(self) -> ssl.SSLContext:
+    def _use(self, content: bytes) -> None:
+        self._contexts, self._content = {True: self._context_of(content, True)}, content
+
+    def _context_of(self, content: bytes, checks_name: bool) -> ssl.SSLContext:
         if not self._path:
             context = ssl.create_default_context()
+        elif b"BEGIN TRUSTED CERTIFICATE" in content:
+            # Only OpenSSL itself can apply the limits in such blocks.
+            context = ssl.create_default_context(cafile=self._path)
         else:
-            with open(self._path, "rb") as file:
-                content = file.read(_FILE_BYTES_MAX)
-            if self._context and content == self._content:
-                return self._context
-            if b"BEGIN TRUSTED CERTIFICATE" in content:
-                # Only OpenSSL itself can apply the limits in such blocks.
-                context = ssl.create_default_context(cafile=self._path)
-            else:
-                context = ssl.create_default_context(cadata=self._certificates_in(content))
-            self._content = content
+            context = ssl.create_default_context(cadata=self._certificates_in(content))
+        context.check_hostname = checks_name
         # Since Python 3.13, the default refuses the self-signed certificates that openssl makes.
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         return context

@@ -36,8 +36,9 @@ class Heartbeats:
         self._is_lease_due = True
         # A sender that repeats a late heartbeat leaves the place as it is until one of the two has an answer.
         self._is_repeating = place.sender is not None
-        place.sender = place.sender or self
-        start_thread("heartbeats", self._run)
+        with standing.changed:
+            start_thread("heartbeats", self._run)
+            place.sender = place.sender or self
 
     def _run(self) -> None:
         standing, place = self._standing, self._place
@@ -64,6 +65,7 @@ class Heartbeats:
             if not self._is_repeating:
                 place.answer_due = sent + wait + standing.patience.with_answer()
             answers = place.answers
+            standing.start_refused()
         fields = {"session": place.id, "waitMs": round(wait * 1000), "consumers": consumers}
         # Giving a heartbeat up would close its connection, and a node that is late has no time for another handshake.
         answer = place.post("heartbeat", fields, standing.timeout)
@@ -129,7 +131,7 @@ class Heartbeats:
         unwanted = [each["id"] for each in status["locks"] if each["id"] not in session.locks]
         if unwanted and not self._is_releasing:
             self._is_releasing = True
-            start_thread("release", lambda: self._release(unwanted))
+            self._standing.start_soon("release", lambda: self._release(unwanted))
         changed = {each["id"] for each in status["changes"]}
         for number in self._standing.stale_watches:
             self._standing.stale_watches[number] |= number in changed or status["number"] != place.last_status + 1

@@ -15,7 +15,7 @@ from typing import Callable
 
 from ._addresses import is_loopback
 from ._base import PAUSE, Json, now
-from ._connections import Connection, Connections
+from ._connections import Connection, Connections, Tls
 from ._errors import refusal
 
 _REFUSALS_ON_A_CONNECTION = 3
@@ -28,13 +28,13 @@ _URGENT = ("heartbeat", "resume-session")
 class Server:
     """One URL. A load balancer or a name with several addresses may hide several nodes behind it."""
 
-    def __init__(self, url: str, tls: Callable[[], ssl.SSLContext], token: Callable[[], str], is_only: bool) -> None:
+    def __init__(self, url: str, tls: Tls, token: Callable[[], str], is_only: bool) -> None:
         parts = urllib.parse.urlsplit(url)
         if parts.scheme not in ("http", "https") or not parts.hostname:
             raise ValueError(f"{url!r} must be a URL such as https://host:7627")
         is_secure = parts.scheme == "https"
         if is_secure:
-            tls()
+            tls(True)
         elif not is_loopback(parts.hostname):
             raise ValueError(f"{url} would send the token in the clear: use https://")
         self.url = url
@@ -56,7 +56,9 @@ class Server:
             except ssl.SSLCertVerificationError as wrong:
                 if "has expired" in str(wrong):
                     return refusal("REFUSED", f"{self.url}: its certificate has expired, and must be renewed")
-                return refusal("REFUSED", f"{self.url}: its certificate must come from the CA file: {wrong}")
+                return refusal(
+                    "REFUSED", f"{self.url}: its certificate must have its name, and come from the CA file: {wrong}"
+                )
             except OSError as failure:
                 return refusal("NOT_READY", f"{self.url}: {failure}")
             if node:

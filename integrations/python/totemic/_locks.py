@@ -8,7 +8,7 @@ import sys
 import threading
 from dataclasses import dataclass
 
-from ._base import LOG, OVERDUE, Json, now, start_thread
+from ._base import LOG, OVERDUE, Json, now
 from ._claims import LockClaim
 from ._context import Context
 from ._errors import BusyError, LockLostError, NotDoneError, checked, is_passing, reason_of
@@ -93,13 +93,13 @@ class Lock:
             self._context.held.discard(self._claim)
             would_deadlock = writes.bind_to(self._claim) and writes.is_interrupted()
         if would_deadlock:
-            start_thread("release", self._pass_on)
+            attachment.start_soon("release", self._pass_on)
             return
         try:
             self._pass_on()
         except BaseException:
             # After a KeyboardInterrupt, the lock must neither stay for good nor overtake the writes.
-            start_thread("release", self._pass_on)
+            attachment.start_soon("release", self._pass_on)
             raise
 
     def _pass_on(self) -> None:

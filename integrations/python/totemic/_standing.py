@@ -7,8 +7,9 @@ from __future__ import annotations
 import math
 import random
 import threading
+from typing import Callable
 
-from ._base import OVERDUE, now
+from ._base import OVERDUE, NoThreadError, now, start_thread
 from ._session import Place, Session
 
 _SILENCES_APART = 15.0
@@ -61,3 +62,18 @@ class Standing:
         self.patience = Patience(timeout)
         # Why each server does not serve, by its URL.
         self.obstacles: dict[str, str] = {}
+        self._unstarted: list[tuple[str, Callable[[], object]]] = []
+
+    def start_soon(self, name: str, work: Callable[[], object]) -> None:
+        """For work that must not be lost. If its thread is refused, each heartbeat tries again."""
+        try:
+            start_thread(name, work)
+        except NoThreadError:
+            with self.changed:
+                self._unstarted.append((name, work))
+
+    def start_refused(self) -> None:
+        with self.changed:
+            unstarted, self._unstarted = self._unstarted, []
+            for name, work in unstarted:
+                self.start_soon(name, work)
