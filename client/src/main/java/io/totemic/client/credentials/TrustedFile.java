@@ -41,7 +41,7 @@ public final class TrustedFile extends X509ExtendedTrustManager {
     public TrustedFile(final Path file) throws IOException, GeneralSecurityException {
         this.file = file;
         content = SavedText.read(file);
-        current = managerOf(Pem.certificates(content));
+        current = managerOf(PemBlock.certificatesIn(content));
         isReadAgain = Files.isRegularFile(file);
     }
 
@@ -62,7 +62,7 @@ public final class TrustedFile extends X509ExtendedTrustManager {
         try {
             final byte[] read = isReadAgain ? SavedText.read(file) : content;
             if (!Arrays.equals(read, content)) {
-                current = managerOf(Pem.certificates(read));
+                current = managerOf(PemBlock.certificatesIn(read));
                 content = read;
             }
             trouble = "";

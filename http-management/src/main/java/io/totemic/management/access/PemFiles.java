@@ -5,7 +5,7 @@
 package io.totemic.management.access;
 
 import io.totemic.annotation.InternalApi;
-import io.totemic.client.credentials.Pem;
+import io.totemic.client.credentials.PemBlock;
 import io.totemic.client.credentials.SavedText;
 import io.totemic.client.credentials.TrustedFile;
 import java.io.IOException;
@@ -15,10 +15,11 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.Base64;
 import java.util.List;
 import javax.net.ssl.X509TrustManager;
 
-/** Reads certificates and keys with {@link Pem}. All methods throw {@link UnusableFileException}. */
+/** Reads certificates and keys with {@link PemBlock}. All methods throw {@link UnusableFileException}. */
 @InternalApi
 public final class PemFiles {
 
@@ -29,7 +30,7 @@ public final class PemFiles {
     /** At least one, in the order of the file. */
     public static X509Certificate[] certificates(final Path file) {
         try {
-            return Pem.certificates(bytesOf(file)).toArray(X509Certificate[]::new);
+            return PemBlock.certificatesIn(bytesOf(file)).toArray(X509Certificate[]::new);
         } catch (final IllegalArgumentException damaged) {
             throw new UnusableFileException(file, damaged.getMessage());
         }
@@ -38,18 +39,20 @@ public final class PemFiles {
     /** The only key of the file. */
     public static PrivateKey key(final Path file) {
         try {
-            return keyOf(Pem.key(bytesOf(file)));
+            return keyOf(PemBlock.keyIn(bytesOf(file)));
         } catch (final IllegalArgumentException damaged) {
             throw new UnusableFileException(file, damaged.getMessage());
         }
     }
 
-    private static PrivateKey keyOf(final Pem.Block block) {
+    private static PrivateKey keyOf(final PemBlock block) {
         if (block.label().equals("PRIVATE KEY")) {
             for (final String algorithm : USUAL_ALGORITHMS) {
                 try {
-                    return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(block.content()));
-                } catch (final GeneralSecurityException otherKind) {
+                    return KeyFactory.getInstance(algorithm)
+                            .generatePrivate(
+                                    new PKCS8EncodedKeySpec(Base64.getDecoder().decode(block.body())));
+                } catch (final GeneralSecurityException | IllegalArgumentException otherKind) {
                     // The next algorithm may fit. Damage is reported below.
                 }
             }

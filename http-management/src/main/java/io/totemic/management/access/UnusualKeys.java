@@ -4,11 +4,10 @@
  */
 package io.totemic.management.access;
 
-import io.totemic.client.credentials.Pem;
+import io.totemic.client.credentials.PemBlock;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.PrivateKey;
-import java.util.Base64;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
@@ -22,10 +21,8 @@ final class UnusualKeys {
     private UnusualKeys() {}
 
     /** Throws {@link IllegalArgumentException} for a block that is no key. */
-    static PrivateKey keyOf(final Pem.Block block) {
-        final String plain = "-----BEGIN " + block.label() + "-----\n"
-                + Base64.getEncoder().encodeToString(block.content()) + "\n-----END " + block.label() + "-----\n";
-        try (PEMParser parser = new PEMParser(new StringReader(plain))) {
+    static PrivateKey keyOf(final PemBlock block) {
+        try (PEMParser parser = new PEMParser(new StringReader(block.text()))) {
             final Object read = parser.readObject();
             return new JcaPEMKeyConverter()
                     .getPrivateKey(read instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : (PrivateKeyInfo) read);

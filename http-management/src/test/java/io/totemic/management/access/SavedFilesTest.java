@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.totemic.client.TotemicClient;
-import io.totemic.client.credentials.Pem;
+import io.totemic.client.credentials.PemBlock;
 import io.totemic.journal.ServedCertificate;
 import java.io.IOException;
 import java.net.URL;
@@ -200,14 +200,14 @@ final class SavedFilesTest {
     @ValueSource(strings = {"RSA", "EC -pkeyopt ec_paramgen_curve:P-256"})
     void shouldReadAUsualKeyWithoutLoadingBouncyCastle(final String algorithm) throws Exception {
         final Path saved = file(openssl("genpkey -algorithm " + algorithm));
-        final URL[] ours = Stream.of(PemFiles.class, Pem.class)
+        final URL[] ours = Stream.of(PemFiles.class, PemBlock.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);
         try (URLClassLoader without = new URLClassLoader(ours, ClassLoader.getPlatformClassLoader())) {
             final Object read = without.loadClass(PemFiles.class.getName())
                     .getMethod("key", Path.class)
                     .invoke(null, saved);
-            assertThat(read).isEqualTo(UnusualKeys.keyOf(Pem.key(Files.readAllBytes(saved))));
+            assertThat(read).isEqualTo(UnusualKeys.keyOf(PemBlock.keyIn(Files.readAllBytes(saved))));
         }
     }
 }

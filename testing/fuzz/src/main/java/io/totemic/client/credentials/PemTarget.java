@@ -30,14 +30,14 @@ public final class PemTarget implements FuzzTarget {
     @Override
     public boolean decode(final byte[] input) {
         try {
-            final Pem.Block key = Pem.key(input);
-            Expect.that(key.content().length < input.length, "the key is a part of the input");
+            final PemBlock key = PemBlock.keyIn(input);
+            Expect.that(key.body().length() < input.length, "the key is a part of the input");
         } catch (final IllegalArgumentException refused) {
             Expect.that(refused.getMessage().matches("(line \\d+:|must contain) .*"), "a refusal names its line");
         }
         final List<X509Certificate> found;
         try {
-            found = Pem.certificates(input);
+            found = PemBlock.certificatesIn(input);
         } catch (final IllegalArgumentException refused) {
             return false;
         }
@@ -45,7 +45,7 @@ public final class PemTarget implements FuzzTarget {
         final String text = new String(input, StandardCharsets.ISO_8859_1);
         if (!text.contains("#") && text.charAt(0) != '0' && text.contains(CERTIFICATE.strip())) {
             Expect.that(
-                    found.containsAll(Pem.certificates(CERTIFICATE.getBytes(StandardCharsets.UTF_8))),
+                    found.containsAll(PemBlock.certificatesIn(CERTIFICATE.getBytes(StandardCharsets.UTF_8))),
                     "a whole certificate is used, whatever stands around it");
         }
         return true;
