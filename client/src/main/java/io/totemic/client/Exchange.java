@@ -32,9 +32,7 @@ final class Exchange {
     }
 
     private static String silenceOf(final Transport.Line line, final Duration timeout) {
-        return line.isUnresolved()
-                ? "its name cannot be resolved: the name server has not answered yet"
-                : "there was no answer within " + timeout.toMillis() + " ms";
+        return line.hindrance().orElse("there was no answer within " + timeout.toMillis() + " ms");
     }
 
     boolean isOver() {

@@ -211,8 +211,13 @@ final class HttpTransport extends RealTimeTransport {
         }
 
         @Override
-        public boolean isUnresolved() {
-            return server.addresses.known().isEmpty();
+        public Optional<String> hindrance() {
+            if (Senders.lackThreads()) {
+                return Optional.of("this process may start no thread, see its limits on processes and memory");
+            }
+            return server.addresses.known().isEmpty()
+                    ? Optional.of("its name cannot be resolved: the name server has not answered yet")
+                    : Optional.empty();
         }
 
         @Override

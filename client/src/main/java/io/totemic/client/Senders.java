@@ -44,6 +44,11 @@ final class Senders implements Executor {
         }
     }
 
+    /** Whether batches are waiting because the process may start no thread. */
+    static boolean lackThreads() {
+        return STARTER.isRefused();
+    }
+
     /** Makes an exchange, which may block, and then passes its result on. */
     <T> void send(final Supplier<T> exchange, final Consumer<T> onResult) {
         final Runnable task = () -> {

@@ -8,6 +8,8 @@ import io.totemic.annotation.InternalApi;
 import io.totemic.async.DaemonThreads;
 import io.totemic.async.HandlerThreads;
 import io.totemic.async.ThreadStays;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
@@ -24,11 +26,19 @@ public abstract class RealTimeTransport implements Transport {
     private static final int CALLBACK_THREADS_MAX = 256;
 
     /** Nearly all timers are cancelled long before they are due, so one thread for all clients seldom wakes. */
-    private static final ScheduledThreadPoolExecutor TIMERS = newTimers();
+    static final ScheduledThreadPoolExecutor TIMERS = newTimers();
 
     private static final ThreadStarter STARTER = new ThreadStarter("totemic-client-callback-starter");
 
+    private static final ThreadStarter HANDLER_STARTER = new ThreadStarter("totemic-client-handler-starter");
+
     private final ForkJoinPool callbacks;
+
+    /**
+     * The pool gets only a turn for each of these. When it is refused a thread, it may have kept its task or lost it.
+     * One turn too many does no harm.
+     */
+    private final Queue<Runnable> due = new ConcurrentLinkedQueue<>();
 
     protected RealTimeTransport() {
         callbacks = callbackPool(Thread.currentThread().getContextClassLoader());
@@ -43,7 +53,7 @@ public abstract class RealTimeTransport implements Transport {
     }
 
     /** This kind of pool adds a thread when a callback waits for another future. */
-    private static ForkJoinPool callbackPool(final ClassLoader loader) {
+    private ForkJoinPool callbackPool(final ClassLoader loader) {
         final ForkJoinPool.ForkJoinWorkerThreadFactory threads = pool -> {
             final ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
             thread.setName("totemic-client-callback");
@@ -53,7 +63,7 @@ public abstract class RealTimeTransport implements Transport {
         return new ForkJoinPool(
                 CALLBACK_THREADS,
                 threads,
-                null,
+                this::onThreadFailed,
                 true,
                 0,
                 CALLBACK_THREADS_MAX,
@@ -80,16 +90,29 @@ public abstract class RealTimeTransport implements Transport {
     }
 
     private void callBack(final Runnable given) {
-        final Runnable task = () -> ThreadStays.apart(given);
+        due.add(given);
         if (callbacks.getActiveThreadCount() < callbacks.getPoolSize()) {
-            callbacks.execute(task);
+            STARTER.execute(this::takeTurn, callbacks);
         } else {
-            STARTER.pass(task, callbacks);
+            STARTER.pass(this::takeTurn, callbacks);
         }
+    }
+
+    private void takeTurn() {
+        final Runnable next = due.poll();
+        if (next != null) {
+            ThreadStays.apart(next);
+        }
+    }
+
+    /** A thread of the pool starts another after it has taken a turn, and ends with that turn if it is refused. */
+    private void onThreadFailed(final Thread thread, final Throwable failure) {
+        STARTER.pass(this::takeTurn, callbacks);
+        thread.getThreadGroup().uncaughtException(thread, failure);
     }
 
     @Override
     public final Executor handlers() {
-        return HandlerThreads.POOL;
+        return task -> HANDLER_STARTER.execute(task, HandlerThreads.POOL);
     }
 }

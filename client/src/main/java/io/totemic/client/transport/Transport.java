@@ -9,6 +9,7 @@ import io.totemic.clientprotocol.Answer;
 import io.totemic.clientprotocol.Call;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -58,9 +59,9 @@ public interface Transport {
             return false;
         }
 
-        /** Whether no address of the server is known yet. */
-        default boolean isUnresolved() {
-            return false;
+        /** What keeps batches from being sent, if that is not the fault of the server. */
+        default Optional<String> hindrance() {
+            return Optional.empty();
         }
 
         /** No more batches follow, except for a last word. */
