@@ -409,7 +409,11 @@ class StoreTest(MapsTest):
     def test_what_would_harm_its_other_maps_is_refused(self) -> None:
         store = self.client.store(self.name)
         self.assertRaisesRegex(ValueError, "slash", store.map, "a/b")
-        self.assertRaisesRegex(TypeError, "must be int", store.map("a", int).put, "seven", 1)
+        self.assertRaisesRegex(
+            TypeError, "map a in store .* must be int, but 'seven'", store.map("a", int).put, "seven", 1
+        )
+        store.map("a").put("seven", 1)
+        self.assertRaisesRegex(TypeError, "has the key 'seven', which is no int", store.map("a", int).items)
         self.assertRaisesRegex(TypeError, "must be str or int or UUID", store.map("a").put, True, 1)
         self.assertRaisesRegex(TypeError, "alone", store.map("a").destroy)
 

@@ -56,18 +56,30 @@ class _MapOfStore(Map):
         self._whole = store._whole
         self._start = name + "/"
         self._key_type = key_type
+        self._title = f"map {name} in store {store.name}"
 
     def _stored_key(self, key: object) -> str:
         # Any other key would be stored, and then fail each listing of the map.
         kinds = _KEY_TYPES if self._key_type is str else (self._key_type,)
-        require(type(key) in kinds, "a key of this map", key, " or ".join(each.__name__ for each in kinds))
+        if type(key) not in kinds:
+            raise TypeError(
+                f"a key of {self._title} must be {' or '.join(each.__name__ for each in kinds)}, but {key!r:.80} is of"
+                f" type {type(key).__name__}: convert it, or give store.map another key_type"
+            )
         return self._start + str(key)
 
     def _stored_prefix(self, prefix: str | None) -> str:
         return self._start + (super()._stored_prefix(prefix) or "")
 
     def _given_key(self, stored: Any) -> Any:
-        return self._key_type(stored.removeprefix(self._start))
+        text = stored.removeprefix(self._start)
+        try:
+            return self._key_type(text)
+        except ValueError:
+            raise TypeError(
+                f"{self._title} has the key {text!r:.80}, which is no {self._key_type.__name__}: open the map with str"
+                " as its key_type, to read or remove that entry"
+            ) from None
 
     def _may_create(self) -> bool:
         return self._whole._may_create()
